@@ -3,7 +3,7 @@ import { defineConfig } from "vitest/config";
 import { patienceMs } from "./test/patience.ts";
 import { SlowestFirst } from "./test/slowest-first.ts";
 
-/** Tests that put nock or a stub between the product and the network, which every other file of the same process would feel. */
+/** Tests that put nock or a stub between the product and the network, which would affect every other file in the same process. */
 const withNock = [
   "src/commands/enterprise-host.test.ts",
   "src/destinations/{commit-status,commit-status-rejected,pull-request-comment}.test.ts",
@@ -11,13 +11,16 @@ const withNock = [
   "src/hosts/github/{outcome,start-github,token-clients}.test.ts",
 ];
 
-/** Whole stories under the virtual clock. They take minutes, so `npm run check` has them and `npm test` has not. */
+/** Whole stories under the virtual clock. They take minutes, so `npm run check` runs them and `npm test` does not. */
 const stories = [
   "test/stories/{apps,bundles,edits,mishaps,pull-requests,random-worlds,stages,replay/truth}/*.test.ts",
   "test/stories/replay/recordings.test.ts",
 ];
 
-/** Large sizes, sabotages, random inputs, failing requests, and the replays of a recording for one subject. Only `.ci/run` has these. */
+/**
+ * Large sizes, sabotages, random inputs, failing requests, and the replays of a recording for one subject. Only `.ci/run` runs
+ * these.
+ */
 const slow = [
   "{src,simulator,test}/**/*.slow.test.ts",
   "test/stories/failing-requests/*.test.ts",
@@ -37,7 +40,9 @@ const withPrograms = [
 
 const setupFiles = ["test/seed-properties.ts", "test/use-git-launcher.ts"];
 
-/** Node runs the source itself, as in the product. Through Vite, each use of an import is a getter, and the core takes half again as long. */
+/**
+ * Node runs the source directly, as in the product. With Vite, each use of an import is a getter, and the core takes 50% longer.
+ */
 const experimental = { viteModuleRunner: false, nodeLoader: false };
 
 // The workers, and the processes that tests start, then strip the types of each file only once. bin/signalman has the same cache.
@@ -45,11 +50,11 @@ process.env["NODE_COMPILE_CACHE"] ??= join(import.meta.dirname, "node_modules/.c
 
 export default defineConfig({
   test: {
-    // Vitest would leave one core to itself, which it hardly uses.
+    // By default Vitest reserves one core for itself, which it hardly uses.
     maxWorkers: "100%",
     sequence: { sequencer: SlowestFirst },
     expect: { poll: { timeout: patienceMs } },
-    // These limits only end a test that hangs. A wait for one event ends sooner, and says what it missed.
+    // These limits only stop a test that hangs. A wait for one event times out sooner, and reports what it was waiting for.
     testTimeout: 5 * patienceMs,
     hookTimeout: 5 * patienceMs,
     projects: [
@@ -58,7 +63,7 @@ export default defineConfig({
           name: "unit",
           include: ["{src,simulator,test,bench,lint}/**/*.test.ts"],
           exclude: ["**/node_modules/**", ...withPrograms, ...withNock, ...stories, ...slow],
-          // The files of a process share their modules: to load them anew for each file takes half of the time.
+          // The files of a process share their modules, because reloading them for each file takes half of the time.
           isolate: false,
           experimental,
           setupFiles,
@@ -93,7 +98,7 @@ export default defineConfig({
         },
       },
       {
-        // The files that `npm run release` has built, used as people use them.
+        // The files that `npm run release` has built, tested the way that users run them.
         test: { name: "package", include: ["test/repository/package/**/*.test.ts"] },
       },
       {

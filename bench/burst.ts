@@ -19,9 +19,9 @@ export interface Burst {
 }
 
 export interface BurstResult {
-  /** From the change to the last message. */
+  /** Measured from the change to the last message. */
   readonly messagesPerSecond: number;
-  /** From the change to a message. */
+  /** The median time from the change to a message. */
   readonly p50Ms: number;
   readonly p99Ms: number;
   readonly writesPerMessage: number;
@@ -33,12 +33,12 @@ export interface BurstResult {
 }
 
 const withinMs = 60_000;
-/** Longer than the product delays a write that is not urgent. */
+/** Longer than the time by which the product delays a non-urgent write. */
 const quietMs = 1_500;
 
 /**
  * Measures a burst in which one write makes every GitRepo ready. All GitRepos wait because of modified live resources, and then
- * the Notification is set to `modified: ignore`. An API server could not take a thousand separate changes at once.
+ * the Notification is set to `modified: ignore`. An API server could not process a thousand separate changes at once.
  */
 export function measureBurst({ server, count, receivers, prepare, expected }: Burst, program?: string): Promise<BurstResult> {
   return withWorld(server, async (world) => {
@@ -71,8 +71,8 @@ export function measureBurst({ server, count, receivers, prepare, expected }: Bu
 }
 
 /**
- * Waits until every GitRepo is judged and stored, however slow the machine is. One that is first judged after the change counts
- * as already deployed, and gets no message.
+ * Waits until every GitRepo is evaluated and stored, however slow the machine is. A GitRepo that is first evaluated after the
+ * change counts as already deployed, and gets no message.
  */
 async function untilStarted(product: ProductProcess, streams: number): Promise<ProcessFigures> {
   let last = await readFigures(product);

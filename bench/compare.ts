@@ -10,11 +10,11 @@ import { describeMachine } from "./machine.ts";
 import { measureScale } from "./scale.ts";
 
 /**
- * Runs one figure with several versions of Signalman in turns, so that all meet the same load, and prints the medians.
- *
- *   node bench/compare.ts scale|bundles|burst CLONE…   each CLONE is a folder in which `npm ci` has run
- *   --rounds 9                                         how often each program runs
- *   --simulated                                        the burst on the simulated API server, even if a real one is available
+ * Measures one figure with several versions of Signalman alternately, so that all run under the same load, and prints the
+ * medians.
+ * - Usage: node bench/compare.ts scale|bundles|burst CLONE…, where each CLONE is a folder in which `npm ci` has run
+ * - --rounds 9: how often each program runs
+ * - --simulated: runs the burst on the simulated API server, even if a real one is available
  */
 const { values, positionals } = parseArgs({
   allowPositionals: true,

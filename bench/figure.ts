@@ -20,7 +20,7 @@ export interface Measure {
 }
 
 export interface FigureResult {
-  /** The conditions that the reader must know: the server and the sizes. */
+  /** The conditions of the measurement: the server and the sizes. */
   readonly setting: string;
   readonly measures: readonly Measure[];
 }

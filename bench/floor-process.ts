@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 
-/** One of the floors (floor.ts) as a process of its own. */
+/** Runs one of the baseline programs (floor.ts) as a separate process. */
 export class FloorProcess {
   readonly #child: ChildProcess;
   readonly #lines: AsyncIterator<string>;

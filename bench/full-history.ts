@@ -9,8 +9,9 @@ import { shaOf, workspace } from "./rollout-objects.ts";
 const words = "add fix show raise cart price tax image limit cache login search banner retry timeout order mail stock".split(" ");
 
 /**
- * The object of GitRepo number `index`, with 100 rollouts, of which each tenth failed. Two GitRepos are the stages of one app,
- * and production is three rollouts behind. Commits and titles differ, so that the text compresses no better than a real one.
+ * The history object of GitRepo number `index`, with 100 rollouts, of which every tenth failed. Two GitRepos are the stages of
+ * one app, and production is three rollouts behind. Commits and titles differ, so that the text compresses no better than a real
+ * history.
  */
 export function fullHistory(index: number) {
   const app = `app-${Math.floor(index / 2)}`;

@@ -23,12 +23,11 @@ import { describeMachine } from "./machine.ts";
 import { renderTable } from "./table.ts";
 
 /**
- * `npm run bench`: measures the figures of the design, each beside its floor, and prints one table.
- *
- *   --only latency,burst   only these figures
- *   --json FILE            the same as JSON
- *   --quick                tiny sizes, some seconds in all: shows that the bench still runs
- *   --simulated            on the simulated API server, even if a real one is available
+ * `npm run bench`: measures the figures of the design, each with its baseline (floor), and prints one table.
+ * - --only latency,burst: measures only these figures
+ * - --json FILE: also writes the results as JSON
+ * - --quick: uses tiny sizes and takes a few seconds, to check that the bench still runs
+ * - --simulated: uses the simulated API server, even if a real one is available
  */
 const figures: readonly Figure[] = [
   latency,

@@ -1,4 +1,4 @@
-/** What an override and its GitRepo have, by the way in which the override selects. */
+/** The fields of an override and its GitRepo, for each way in which an override can select GitRepos. */
 const layouts = {
   name: (app: string) => ({ gitRepos: { names: [app] } }),
   label: (app: string) => ({ gitRepos: { selector: { matchLabels: { fleet: "main", app } } } }),
@@ -19,7 +19,7 @@ interface Options {
 
 const apiVersion = "signalman.dev/v1alpha1";
 
-/** A default, and `count` GitRepos of one repository with an override each. */
+/** Creates a default Notification, and `count` GitRepos of one repository with one override each. */
 export function makeOverrides(count: number, { layout = "name", url = "https://example.com", when = "" }: Options = {}) {
   const hookTo = (path: string) => [{ name: "hook", webhook: { url: `${url}/${path}` }, ...(when !== "" && { when }) }];
   const places = Array.from({ length: count }, (_, index) => ({

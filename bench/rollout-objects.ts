@@ -1,13 +1,13 @@
 import { createHash } from "node:crypto";
 import { workload } from "../simulator/world/fleet-tree-of-files.ts";
 
-/** One GitRepo with one bundle, and the clusters that it goes to. */
+/** One GitRepo with one bundle, and the clusters that it deploys to. */
 export interface Rollout {
   readonly gitRepo: string;
   readonly commit: string;
   readonly repo: string;
   readonly clusters: readonly string[];
-  /** For one of several bundles: its folder below `a`, and the tag that is all of its content. */
+  /** Set for one of several bundles: its folder below `a`, and the tag that is its only content. */
   readonly part?: { readonly folder: string; readonly tag: string };
 }
 
@@ -21,7 +21,7 @@ const time = "2026-11-23T13:11:49Z";
 /** A BundleDeployment of a real application has 5 to 6 KB, because its status lists the deployed resources. */
 const resourcesInBundle = 28;
 
-/** A commit's SHA, the same for the same text. */
+/** Derives a commit SHA from a text. The same text gives the same SHA. */
 export function shaOf(text: string): string {
   return createHash("sha1").update(text).digest("hex");
 }

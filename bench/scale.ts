@@ -26,16 +26,19 @@ export interface Scale {
   readonly gitRepos: number;
   /** Each GitRepo deploys to all clusters. */
   readonly clusters: number;
-  /** Changes of each BundleDeployment in a rollout: an even number, the last one makes it ready. */
+  /**
+   * The number of changes to each BundleDeployment in a rollout. It is even, and the last change makes the BundleDeployment
+   * ready.
+   */
   readonly changesEach: number;
 }
 
 export interface ScaleResult {
-  /** From the process' start to `/readyz`. */
+  /** The time from process start to `/readyz`. */
   readonly syncMs: number;
   readonly rssSyncedMb: number;
   readonly rssAfterMb: number;
-  /** From the first change to the last GitRepo's message. */
+  /** Measured from the first change to the last GitRepo's message. */
   readonly eventsPerSecond: number;
   readonly cpuMicrosPerEvent: number;
   readonly longestHoldMs: number;
@@ -45,8 +48,8 @@ export interface ScaleResult {
 const stages: readonly Stage[] = ["staged", "applied", "ready"];
 const withinMs = 280_000;
 /**
- * The JSON of a BundleDeployment by commit and stage, cut at the cluster's name. Building each object anew would take as much
- * CPU time as the product needs to read it.
+ * The JSON of a BundleDeployment by commit and stage, split at the cluster's name. Building each object from scratch would take
+ * as much CPU time as the product needs to read it.
  */
 const jsonParts = new Map<string, readonly string[]>();
 
@@ -101,7 +104,7 @@ export function measureScale(scale: Scale, program?: string): Promise<ScaleResul
   });
 }
 
-/** A program that only reads: how long all pages take, and how many events a second it parses. */
+/** Runs a program that only reads, and measures how long it takes to list all pages and how many events per second it parses. */
 export function measureScaleFloor(scale: Scale): Promise<{ listMs: number; eventsPerSecond: number }> {
   return withStand(async ({ api }) => {
     const rollouts = rolloutsOf(scale, "first");

@@ -8,7 +8,7 @@ export interface Report {
   readonly results: readonly { readonly name: string; readonly title: string; readonly result: FigureResult }[];
 }
 
-/** One table for the terminal: a line for each measure, figure by figure. */
+/** Renders one table for the terminal, with a line for each measure, grouped by figure. */
 export function renderTable({ machine, server, isQuick, results }: Report): string {
   const { processor, cores, node, load } = machine;
   const lines = [`Node ${node}, ${cores} × ${processor}, load ${load}, ${server} API server${isQuick ? ", quick" : ""}`];

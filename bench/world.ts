@@ -6,7 +6,7 @@ import { startReceiver, type Receiver } from "./receiver.ts";
 import { notification, workspace } from "./rollout-objects.ts";
 import { create, createNamespace } from "./write-objects.ts";
 
-/** Everything that a figure needs around the product. */
+/** The environment in which a figure runs the product. */
 export interface World {
   readonly api: ApiServer;
   readonly receiver: Receiver;
@@ -17,7 +17,7 @@ export interface World {
 /** A placeholder address for benchmarks that make no request to GitHub. */
 const noGitHub = "http://127.0.0.1:1";
 
-/** Gives a fresh world to `work`, and takes everything down after it. */
+/** Passes a new world to `work`, and tears everything down afterwards. */
 export async function withWorld<T>(kind: ApiServer["kind"], work: (world: World) => Promise<T>): Promise<T> {
   const api = await startApiServer(kind);
   const receiver = await startReceiver();
@@ -41,14 +41,14 @@ export async function withWorld<T>(kind: ApiServer["kind"], work: (world: World)
   }
 }
 
-/** BENCH_NODE_OPTIONS="--cpu-prof --cpu-prof-dir=DIR" leaves a profile of each process. */
+/** BENCH_NODE_OPTIONS="--cpu-prof --cpu-prof-dir=DIR" writes a CPU profile of each process. */
 export function startProductOn(kubeconfigPath: string, gitHubUrl: string, program = compiledProgram()): ProductProcess {
   const nodeOptions = process.env["BENCH_NODE_OPTIONS"];
   const env = nodeOptions === undefined ? {} : { NODE_OPTIONS: nodeOptions };
   return startProduct({ kubeconfigPath, gitHubUrl, gitHubToken: "bench-token", podUid: "", env, program });
 }
 
-/** One webhook for each of the addresses. */
+/** Configures one webhook for each URL. */
 export async function notify({ api }: World, urls: readonly string[]): Promise<void> {
   const destinations = urls.map((url, index) => ({ name: `hook-${index}`, webhook: { url, timeout: "5s" } }));
   await create(api.client, notification(destinations));

@@ -4,10 +4,9 @@ import { sizingRows } from "./sizing.ts";
 import { cellsOf, type Report } from "./table.ts";
 
 /**
- * Writes a report of the bench into the documents, between their markers. The figures for sizing go to
- * docs/reference/performance.md, and the others to bench/figures.md, so that each stands once.
- *
- *   node bench/write-document.ts REPORT.json
+ * Writes a bench report into the documents, between their markers. The figures for sizing go to docs/reference/performance.md,
+ * and the others to bench/figures.md, so that each appears only once.
+ * Usage: node bench/write-document.ts REPORT.json
  */
 const marks = /<!-- bench -->\n[\s\S]*<!-- \/bench -->/;
 

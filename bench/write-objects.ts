@@ -17,7 +17,7 @@ const plurals: Readonly<Record<string, string>> = {
   Notification: "notifications",
   RolloutHistory: "rollouthistories",
 };
-/** Concurrent requests: more make a real API server no faster on two cores. */
+/** The number of concurrent requests. On two cores, a real API server is no faster with more. */
 const atOnce = 16;
 
 /** Writes one object and its status; returns its uid. */
@@ -55,7 +55,7 @@ export function pathOf(object: Written): string {
   return `${collectionOf(object)}/${object.metadata.name}`;
 }
 
-/** Throws if the server refused the request. */
+/** Throws if the server rejected the request. */
 export function accepted(answer: ApiAnswer): ApiAnswer {
   if (answer.code < 300) return answer;
   throw new Error(`the API server answered ${answer.code}: ${JSON.stringify(answer.body)}`);

@@ -1,6 +1,6 @@
 /**
  * Compiles Signalman into `dist/`, for the image, the npm package and the actions: `node scripts/build.ts`. The result is plain
- * JavaScript without dependencies; scripts/build/why-native-tools.md says why.
+ * JavaScript without dependencies; scripts/build/why-native-tools.md explains why.
  */
 import { globSync } from "node:fs";
 import { cp, readFile, rm, writeFile } from "node:fs/promises";
@@ -20,7 +20,7 @@ const onlyInTests = 'throw new Error("The simulated GitHub holds requests agains
 /** Modules that are replaced in `dist/`, by path suffix. */
 const replaced: Readonly<Record<string, () => Promise<string> | string>> = {
   [generatedApiPath]: () => generatedApiStub,
-  // With that replaced, the loader needs no module hooks, which Node 20 lacks.
+  // With that module replaced, the loader needs no module hooks, which Node 20 does not support.
   "/src/kubernetes/load-kube-config.ts": () =>
     'export const importKubeConfigClass = async () => (await import("@kubernetes/client-node/dist/config.js")).KubeConfig;',
   // The page's assets are embedded, because building them needs the sources.

@@ -6,7 +6,7 @@ import { version } from "../src/telemetry/version.ts";
 const old = process.env["npm_old_version"];
 if (old === undefined) throw new Error('The old version is unknown. Run "npm version NEW-VERSION" instead.');
 
-/** The places where a version names what to install. Elsewhere, as in "0.1.0 stored this", it means that release for good. */
+/** Matches versions that specify what to install. Any other version, as in "0.1.0 stored this", always refers to that release. */
 const pinned = new RegExp(`(?<=signalman[:-]|\\bv|(?:[vV]ersion|[tT]ag): "?)${old.replaceAll(".", "\\.")}\\b`, "g");
 const places = ["README.md", "docs", "deploy", "test/repository/deploy", "test/repository/docs", "test/node"];
 const files = execFileSync("git", ["grep", "-IlF", old, "--", ...places], { encoding: "utf8" });

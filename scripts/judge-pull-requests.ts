@@ -62,7 +62,7 @@ function readOptions() {
 
 type Options = ReturnType<typeof readOptions>;
 
-/** Each with the options that play it again. */
+/** Yields each history with the flags that reproduce it. */
 function* histories({ story: wanted, seed: first, runs }: Options): Iterable<{ story: Story; seed: number; flags: string }> {
   if (wanted === undefined) {
     for (let seed = first; seed < first + runs; seed += 1)

@@ -1,6 +1,6 @@
 /**
- * Builds all that a release consists of into `release/`, with the version in package.json. Publishes nothing.
- * `npm run release -- registry.example.com/signalman` names the image's repository, which becomes the chart's default.
+ * Builds all release artifacts into `release/`, with the version in package.json. Publishes nothing. `npm run release --
+ * registry.example.com/signalman` names the image's repository, which becomes the chart's default.
  */
 import { execFileSync, spawnSync } from "node:child_process";
 import { hash } from "node:crypto";
@@ -67,18 +67,18 @@ function buildChart(helm: string, { registry, path, chart }: Addresses): void {
   const readme = readFileSync(`${copy}/README.md`, "utf8");
   writeFileSync(`${copy}/README.md`, readme.replace(" deploy/chart ", ` ${chart ?? `signalman-chart-${version}.tgz`} `));
   run(helm, ["package", copy, `--version=${version}`, `--app-version=${version}`, `--destination=${copy}`]);
-  // Helm's name for the file is the same as npm's for the package.
+  // Helm gives the chart's archive the same file name as npm gives the package.
   cpSync(`${copy}/signalman-${version}.tgz`, `release/signalman-chart-${version}.tgz`);
   rmSync(copy, { recursive: true });
 }
 
-/** The file of the image for each processor. The workflow joins them under one tag. */
+/** The image file for each CPU architecture. The workflow combines them under one tag. */
 const imageFiles = { arm64: `signalman-image-${version}-arm64.tar`, amd64: `signalman-image-${version}.tar` };
 
 function buildImages(builder: string, repository: string): void {
   const image = `${repository}:${version}`;
   const isBuildah = builder === "buildah";
-  // Debian 12's buildah does not tell a Dockerfile which processor it runs on.
+  // Debian 12's buildah does not pass the build platform to a Dockerfile.
   const flags = isBuildah ? ["--layers", `--build-arg=BUILDPLATFORM=linux/${process.arch.replace("x64", "amd64")}`] : [];
   for (const [processor, name] of Object.entries(imageFiles)) {
     const file = `release/${name}`;

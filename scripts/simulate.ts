@@ -14,8 +14,8 @@ import { storyLine } from "../simulator/simulation/story-line.ts";
 import { simulateOptions } from "./simulate/simulate-options.ts";
 
 /**
- * `npm run simulate -- --runs N --seed S` plays N random worlds with the seeds S, S+1, … and prints a summary line (see
- * `--help`). Exits with 1 if a promise was broken or a sabotage was not found, and with 2 on a usage error.
+ * `npm run simulate -- --runs N --seed S` runs N random worlds with the seeds S, S+1, … and prints a summary line (see `--help`).
+ * Exits with 1 if a guarantee was violated or a sabotage was not detected, and with 2 on a usage error.
  */
 const call = simulateOptions(process.argv.slice(2), (Date.now() % 1_000_000_000) + 1);
 if (call.kind !== "options") {
@@ -24,7 +24,7 @@ if (call.kind !== "options") {
 }
 const { seed, runs, failuresMax, jobs, sabotage, isTraced, allowsKnownFaults } = call.options;
 
-/** Seeds `from`, `from + step`, … below `end`: the share of one thread. */
+/** The seeds that one thread runs: `from`, `from + step`, … below `end`. */
 interface Share {
   readonly from: number;
   readonly end: number;
@@ -86,7 +86,7 @@ async function playShare({ from, end, step }: Share): Promise<Sum> {
     if (first === undefined) continue;
     sum.broken += 1;
     await explain({ seed: each, seams, violations, first });
-    // Playing worlds never yields to the event loop. Yield here, or a thread's output appears only when the thread ends.
+    // Running worlds never yields to the event loop. Yield here, or a thread's output appears only when the thread ends.
     await setImmediate();
   }
   return sum;
@@ -119,7 +119,7 @@ async function sabotaged(name: string): Promise<number> {
   return missed === 0 ? 0 : 1;
 }
 
-/** Plays worlds until one shows the sabotage. */
+/** Runs worlds until the sabotage is detected in one of them. */
 async function findSabotage(name: string): Promise<boolean> {
   const known = sabotages[name];
   if (known === undefined) {
@@ -139,7 +139,7 @@ async function findSabotage(name: string): Promise<boolean> {
   return false;
 }
 
-/** Prints the seed, the violations, and the shortest story that still breaks the promise. */
+/** Prints the seed, the violations, and the shortest story that still violates the guarantee. */
 async function explain(failure: {
   seed: number;
   seams: Seams;

@@ -1,5 +1,5 @@
 /**
- * Updates the README's pictures of the demo and of the chat: `node scripts/take-picture.ts`. Plays the opening of the demo's
+ * Updates the README's pictures of the demo and of the chat: `node scripts/take-picture.ts`. Runs the first steps of the demo's
  * story. Needs Chromium (`CHROMIUM`, or /usr/bin/chromium) and a font with emoji.
  */
 import { join } from "node:path";

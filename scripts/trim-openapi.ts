@@ -59,7 +59,7 @@ function at(root: JsonObject, path: readonly string[]): Json | undefined {
   return path.reduce<Json | undefined>((value, key) => (isObject(value) ? value[key] : undefined), root);
 }
 
-/** Puts `value` at `path`, making the objects on the way. */
+/** Sets `value` at `path`, and creates any missing parent objects. */
 function put(root: JsonObject, path: readonly string[], value: Json): void {
   const [key, ...rest] = path;
   if (key === undefined) return;

@@ -29,7 +29,7 @@ export interface DemoWorldOptions {
   readonly validatesGitHub?: boolean;
 }
 
-/** The label `env` of each cluster. Signalman finds the stages there. */
+/** The `env` label of each cluster, from which Signalman detects the stages. */
 const stages = { berlin: "staging", lisbon: "production", tokyo: "production" } as const;
 
 /** The names of everything that the demo's world begins with. */
@@ -143,7 +143,7 @@ export class DemoWorld {
     return demoNames.clusters.filter((name) => this.#runs(name, sha, { change, needsLines: false })).length;
   }
 
-  /** The apps of the commit of which the cluster runs other content, or none. */
+  /** The commit's apps for which the cluster runs other content, or nothing. */
   appsBehind(cluster: string, sha: string): readonly string[] {
     const wanted = [...(this.#git.tree(demoNames.repo, sha) ?? [])];
     const isRunning = (app: string, manifest: string) =>
@@ -152,13 +152,13 @@ export class DemoWorld {
   }
 
   /**
-   * True if a success with this text is right: every cluster runs the commit, or is offline and the text says so. With `change`,
-   * the success has the scope `apps`, and is about the apps that it changed.
+   * True if a success with this text is correct: every cluster runs the commit, or is offline and the text states that. With
+   * `change`, the success has the scope `apps`, and is about the apps that it changed.
    */
   bearsOut(sha: string, description: string, change = ""): boolean {
     const [, named = ""] = description.split("offline: ");
     const isLeftOut = (name: string) => named.includes(name) && !this.fleet.isOnline(name);
-    // A success that says that its lines were replaced or changed since claims only that the apps run.
+    // A success which states that its lines were later replaced or changed claims only that the apps run.
     const needsLines = !/^Superseded by |; later changed by /.test(description);
     return demoNames.clusters.every((name) => isLeftOut(name) || this.#runs(name, sha, { change, needsLines }));
   }
@@ -187,7 +187,7 @@ export class DemoWorld {
     await this.gitHub.close();
   }
 
-  /** A change that touches no app is judged by the whole GitRepo. */
+  /** A change that affects no app is checked against the whole GitRepo. */
   #runs(cluster: string, sha: string, { change, needsLines }: { change: string; needsLines: boolean }): boolean {
     const treeOf = (commit = "") => this.#git.tree(demoNames.repo, commit);
     const merged = this.repository.pullRequests().find((it) => it.headSha === change)?.mergeCommitSha ?? change;
@@ -201,7 +201,7 @@ export class DemoWorld {
     return apps.every((app) => {
       const { manifest, isHealthy = true, isWhole = true } = live.get(app) ?? {};
       if (!isHealthy || !isWhole) return false;
-      // The change's own content bears it out, even if Fleet has just seen a later commit.
+      // The success is true if the cluster runs the change's own content, even if Fleet has just picked up a later commit.
       if (manifest === after?.get(app)?.manifest) return true;
       const linesIn = (tree: FleetTree | null) => tree?.get(app)?.manifest.split("\n") ?? [];
       const added = linesIn(after).filter((it) => !linesIn(before).includes(it));
@@ -247,7 +247,7 @@ interface DemoParts {
   readonly now: () => number;
 }
 
-/** Starts the world: the repository has its first commit, the clusters are there, and there is no GitRepo yet. */
+/** Starts the world: the repository has its first commit, the clusters exist, and there is no GitRepo yet. */
 export async function startDemoWorld(options: DemoWorldOptions = {}): Promise<DemoWorld> {
   const { seed = 1, timings = fastTimings, now = Date.now } = options;
   const startMs = now();

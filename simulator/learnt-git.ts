@@ -19,7 +19,7 @@ export class LearntGit implements FleetGit {
     this.look();
   }
 
-  /** Shows Fleet the current head of the default branch. */
+  /** Makes the current head of the default branch visible to Fleet. */
   look(): void {
     this.#head = this.#repository.git.head(this.#repository.defaultBranch);
   }

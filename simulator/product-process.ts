@@ -33,10 +33,10 @@ export interface Crash {
 /** The product exits at most 10 s after SIGTERM. The rest is a margin for a busy machine. */
 const stopMs = 60_000;
 const readyPollMs = 50;
-/** Lines of the log that are kept: more than a test's product writes. */
+/** The number of log lines that are kept. It is more than the product writes in a test. */
 const logLinesMax = 50_000;
 
-/** Signalman as a process of its own, started as the image starts it, so that it can be killed for real. */
+/** Runs Signalman as a separate process, started as in the image, so that it can really be killed. */
 export class ProductProcess {
   readonly crashes: Crash[] = [];
   /** The latest `logLinesMax` log lines, across restarts. */

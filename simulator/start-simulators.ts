@@ -7,7 +7,7 @@ export interface SimulatorsOptions extends Pick<
   DemoWorldOptions,
   "now" | "timings" | "kubernetesPort" | "gitHubPort" | "receiverPort"
 > {
-  /** Gets one line at a time, without line end. */
+  /** Receives one line at a time, without a newline. */
   readonly print: (line: string) => void;
 }
 

@@ -48,7 +48,7 @@ test.each(streams)("check ends if the reader of %s closes its pipe", async (full
   expect(await exited).toBe(0);
 });
 
-test("a closed stdout cuts neither stderr nor the exit code", async () => {
+test("a closed stdout affects neither stderr nor the exit code", async () => {
   const { child, exited, idle } = start(["check", "--output=json", import.meta.filename], "stderr");
   child.stdout.destroy();
   await idle;

@@ -83,7 +83,7 @@ test("run refuses to start where new Function works, and not with the flags of b
   });
 });
 
-test("the npm package's program says which Node it needs where this one is too old", () => {
+test("the npm package's program prints the required Node version if the current one is too old", () => {
   const old =
     'data:text/javascript,Object.defineProperty(process, "versions", { value: { ...process.versions, node: "18.20.4" } })';
   const { status, stdout, stderr } = spawnSync(process.execPath, ["--import", old, join(root, "bin/signalman.cjs"), "check"], {

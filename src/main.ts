@@ -7,7 +7,7 @@ import { stopOnSignals } from "./stop-on-signals.ts";
 import { version } from "./telemetry/version.ts";
 import type { Command, Invocation } from "./commands/invocation.ts";
 
-/** Finds the command of a subcommand and runs it; returns the exit code. */
+/** Runs the subcommand and returns the exit code. */
 async function main([subcommand = "", ...args]: readonly string[], io: Omit<Invocation, "args">): Promise<number> {
   const { stdout, stderr } = io;
   const known = subcommands.find((it) => it === subcommand);
@@ -65,8 +65,8 @@ async function exitAfterOutput(code: number): Promise<void> {
 const signal = stopOnSignals();
 const stopped = once(signal, "abort");
 const { env, stdin, stdout, stderr } = process;
-// EPIPE is not a failure: the reader closed the pipe, as in `signalman check . | head`. But the exit code of `wait` and
-// `send` says that something was deployed or delivered, so they run to their end.
+// EPIPE is not a failure: the reader closed the pipe, as in `signalman check . | head`. But the exit code of `wait` and `send`
+// reports whether something was deployed or delivered, so they run to completion.
 if (!["wait", "send"].includes(process.argv[2] ?? ""))
   stdout.once("error", (error: NodeJS.ErrnoException) => void exitAfterOutput(error.code === "EPIPE" ? 0 : 1));
 // Every write to a closed pipe fails again. That must not crash the process while the other stream has a reader.

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { expect, test } from "vitest";
 
-test("a signal that comes twice stops in good order; a later one ends the process at once", async () => {
+test("a signal that arrives twice stops gracefully; a later one ends the process immediately", async () => {
   const file = JSON.stringify(join(import.meta.dirname, "stop-on-signals.ts"));
   const program = `
     const { stopOnSignals } = await import(${file});

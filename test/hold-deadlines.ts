@@ -3,10 +3,13 @@ import { createRealClock } from "../src/clock/real-clock.ts";
 import { systemClock } from "../src/clock/system-clock.ts";
 import { VirtualClock } from "../src/clock/virtual-clock.ts";
 
-/** Shorter timers pace requests, and a command cannot end without them. */
+/** Shorter timers throttle requests, and a command cannot finish without them. */
 const deadlineMinMs = 2_000;
 
-/** Until the test ends, the deadlines of a command in this process pass only when the returned clock is moved. It starts at 0. */
+/**
+ * Until the test ends, the deadlines of a command in this process expire only when the returned clock is advanced. It starts at
+ * 0.
+ */
 export function holdDeadlines(): VirtualClock {
   const [held, real] = [new VirtualClock(0), createRealClock(Date.now)];
   const wakeAt = vi.spyOn(systemClock, "wakeAt").mockImplementation((atMs, wake) => {

@@ -1,2 +1,2 @@
-/** `npm run night` sets this. A test then plays more of what it plays by day. */
+/** `npm run night` sets this. Tests then run more cases than in a normal run. */
 export const isNight = process.env["NIGHT"] === "true";

@@ -1,4 +1,5 @@
 import fc from "fast-check";
 
-// Property tests draw the same inputs in every run, so a failure can be repeated. `PROPERTY_SEED=7 npm test` draws other inputs.
+// Property tests generate the same inputs in every run, so a failure is reproducible. `PROPERTY_SEED=7 npm test` generates other
+// inputs.
 fc.configureGlobal({ seed: Number(process.env["PROPERTY_SEED"] ?? 1) });

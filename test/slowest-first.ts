@@ -17,7 +17,9 @@ const slowest = [
   "test/e2e/chaos.test.ts",
 ];
 
-/** In a new clone, Vitest begins with the largest files. A small, slow one would then run at the end, beside an idle core. */
+/**
+ * In a new clone, Vitest begins with the largest files. A small, slow file would then run at the end, while another core is idle.
+ */
 export class SlowestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const first = slowest.flatMap((path) => files.filter(({ moduleId }) => moduleId.endsWith(path)));

@@ -5,9 +5,9 @@ import type { Reporter, SerializedError, TestModule } from "vitest/node";
 const errorCharactersMax = 1_200;
 
 /**
- * Writes what `.ci/steps.sh` adds up into the file that `SUMMARY_FILE` names: a line with the numbers of passed, failed and skipped
- * tests, then each skipped test and each failure. An error in a hook or outside of any test is a failure too. Vitest's JSON report
- * leaves those out.
+ * Writes the results that `.ci/steps.sh` aggregates to the file named by `SUMMARY_FILE`: a line with the numbers of passed,
+ * failed and skipped tests, then each skipped test and each failure. An error in a hook or outside of any test is a failure too.
+ * Vitest's JSON report omits those.
  */
 export default class SummaryReporter implements Reporter {
   onTestRunEnd(files: readonly TestModule[], unhandled: readonly SerializedError[]): void {
@@ -35,7 +35,7 @@ function fileOf(error: SerializedError): string {
   return path === undefined ? "Vitest" : relative(process.cwd(), path);
 }
 
-/** A long text is cut in the middle: a server's last words stand at its end. */
+/** A long text is truncated in the middle, because a server's final output is at the end. */
 function failure(where: string, error: SerializedError | undefined): string {
   const text = error?.stack ?? error?.message ?? "";
   const half = errorCharactersMax / 2;

@@ -16,7 +16,7 @@ export const aged: Figure = {
   title: "A commit after a long history",
   async run({ isQuick }) {
     const [few, many, rounds] = isQuick ? [1, 3, 1] : [10, 300, 21];
-    // The old one comes first, so that V8 has compiled the code for both.
+    // The long history is created first, so that V8 has compiled the code for both measurements.
     const old = await withHistory(many);
     const young = await withHistory(few);
     const [oldMs, youngMs]: [number[], number[]] = [[], []];
@@ -39,10 +39,10 @@ async function withHistory(commits: number): Promise<Monorepo> {
   return played;
 }
 
-/** Merges a pull request that changes one GitRepo, and plays until the next one is due. */
+/** Merges a pull request that changes one GitRepo, and runs the simulation until the next merge is due. */
 async function cpuMsOfMerge(played: Monorepo, index: number): Promise<number> {
   const { ledger } = played.world;
-  // The simulation's record of all that has happened would grow with the history, and fill the memory.
+  // The simulation's event log would grow with the history, and fill the memory.
   ledger.entries.length = 0;
   const before = process.cpuUsage();
   const sha = played.merge([`app${index % gitRepos}`]);

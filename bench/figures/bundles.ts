@@ -105,7 +105,7 @@ function measureOf(what: string, [value, unit]: readonly [number, string], max?:
   return { what, value, unit, floor: null, aim: max === undefined ? null : atMost(value, max, max.toLocaleString("en")) };
 }
 
-/** The wiki is first. The other names and tags are drawn from hashes, so that they compress no better than real ones. */
+/** The wiki bundle is first. The other names and tags are derived from hashes, so that they compress no better than real ones. */
 function partsOf(commit: string, { bundles, clusters }: Size, tag: string): readonly [Rollout, ...Rollout[]] {
   const whole = {
     gitRepo: "house",

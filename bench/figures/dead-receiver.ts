@@ -9,7 +9,7 @@ export const deadReceiver: Figure = {
   name: "dead-receiver",
   title: "Beside a dead receiver",
   run({ isQuick }) {
-    // Both fill the Deliveries of the busy GitRepo, so that a write costs the same.
+    // Both sizes fill the Deliveries of the busy GitRepo, so that a write costs the same in both.
     const [few, many] = [40, isQuick ? 100 : 5_000];
     const players = [few, many].map((waiting) => new DeadReceiver(waiting));
     const rounds = Array.from({ length: 9 }, () => players.map((it) => microsEach(it, isQuick ? 10 : 250)));

@@ -5,7 +5,7 @@ import { atLeast, atMost, type Figure } from "../figure.ts";
 import { type Scale, measureScaleFloor, prepare, rolloutsOf, showReady, withStand } from "../scale.ts";
 import { largeFleet } from "./scale.ts";
 
-/** `doctor` in a large fleet, in which no cluster has a stage and Signalman does not run. */
+/** `doctor` in a large fleet in which no cluster has a stage and Signalman is not running. */
 export const doctor: Figure = {
   name: "doctor",
   title: "doctor with 25,000 BundleDeployments",
@@ -18,7 +18,7 @@ export const doctor: Figure = {
       showReady(stand.api, rollouts);
       const program = compiledProgram();
       const begunMs = performance.now();
-      // It exits with 1 here, which rejects with the same two fields.
+      // `doctor` exits with 1 here, so the promise rejects, with an error that also has `stdout` and `stderr`.
       const printed = await promisify(execFile)(program, ["doctor", `--kubeconfig=${stand.api.kubeconfigPath}`]).catch(
         (error: { stdout: string; stderr: string }) => error,
       );

@@ -8,7 +8,7 @@ import { withWorld, type World } from "../world.ts";
 import { accepted, create, createRollouts, inParallel, pathOf, pinTo, writeStatus } from "../write-objects.ts";
 
 const group = `/apis/signalman.dev/v1alpha1/namespaces/${workspace}`;
-/** Longer than the product delays a write that is not urgent. */
+/** Longer than the time by which the product delays a non-urgent write. */
 const quietMs = 1_500;
 
 /** What it costs to read full histories, and to add a rollout to one. */
@@ -92,7 +92,7 @@ interface Counted {
   readonly spec: { readonly destination?: string };
 }
 
-/** Does what Fleet does for a new commit, up to the agent's part. */
+/** Performs Fleet's steps for a new commit, up to the point where the agent takes over. */
 async function begin({ api: { client } }: World, rollout: Rollout): Promise<void> {
   await pinTo(client, rollout);
   accepted(await client.patch(pathOf(bundle(rollout)), { metadata: bundle(rollout).metadata }));

@@ -6,7 +6,7 @@ const mergeEveryMs = 120_000;
 
 /** What happened between one merge and the next. */
 interface Cost {
-  /** From the verdict on the changed GitRepo until its success leaves; Infinity if it does not. */
+  /** The time from the verdict on the changed GitRepo until its success is sent; Infinity if it is never sent. */
   readonly delayMs: number;
   readonly writes: number;
   readonly commentWrites: number;

@@ -11,13 +11,13 @@ const destinations = chats.map((preset) => ({ name: preset, webhook: { preset, u
 /** Longer than a poll, the rollout and the wait for siblings together. */
 const pushMs = 180_000;
 
-/** What it costs to tell the chats of one change that every GitRepo of a repository deploys. */
+/** The cost of sending chat messages for one change that every GitRepo of a repository deploys. */
 export const push: Figure = {
   name: "push",
   title: "One push to many GitRepos",
   async run({ isQuick }) {
     const [few, many] = isQuick ? [2, 4] : [50, 500];
-    // The large one comes first, so that compiling the code cannot make the growth look smaller.
+    // The large size runs first, so that compiling the code cannot make the growth look smaller.
     const large = await playPush(many);
     const small = await playPush(few);
     const growth = large.cpuMs / many / (small.cpuMs / few);
@@ -57,7 +57,7 @@ async function playPush(gitRepos: number): Promise<{ cpuMs: number; measures: re
   return { cpuMs, measures: measures.map((it) => ({ ...it, what: `${gitRepos}: ${it.what}`, floor: null })) };
 }
 
-/** The length of the field that comes nearest to its limit. */
+/** The length of the field that is closest to its limit, as a percentage of that limit. */
 function percentOfLimit(chat: Chat, bodies: readonly string[]): number {
   const fields = Object.entries(receiverLimits[chat]);
   return Math.max(...fields.flatMap(([path, max]) => bodies.map((it) => (100 * lengthAt(it, path)) / max)));

@@ -33,7 +33,7 @@ export const scale: Figure = {
           what: "GitHub calls a rollout",
           value: calls,
           unit: "",
-          // With ten clusters.
+          // The baseline is the same rollout with ten clusters.
           floor: small.gitHubCallsPerRollout,
           aim: atMost(calls, small.gitHubCallsPerRollout + 2, "2 more than with 10 clusters: it takes longer"),
         },

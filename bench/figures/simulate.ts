@@ -2,12 +2,12 @@ import { check } from "../../simulator/checkers/index.ts";
 import { play } from "../../simulator/simulation/play.ts";
 import { atLeast, atMost, type Figure } from "../figure.ts";
 
-/** The seeds are fixed, so that every run plays the same worlds. */
+/** The seeds are fixed, so that every run simulates the same worlds. */
 const firstSeed = 1;
-/** Worlds played before measuring. During these, V8's compilation takes as long as the worlds themselves. */
+/** The number of worlds that run before measuring. During these, V8's compilation takes as long as the worlds themselves. */
 const warmUpWorlds = 3_000;
 
-/** Figure 7: how many random worlds the simulation plays and checks in a second of CPU, in one process. */
+/** Figure 7: how many random worlds the simulation runs and checks per second of CPU time, in one process. */
 export const simulate: Figure = {
   name: "simulate",
   title: "The simulation",
@@ -31,7 +31,7 @@ export const simulate: Figure = {
   },
 };
 
-/** Returns how many broke a promise. To throw would lose every figure of the run. */
+/** Returns the number of worlds that violated a guarantee. Throwing would lose every figure of the run. */
 async function playWorlds({ from, count }: { from: number; count: number }): Promise<number> {
   let broken = 0;
   for (let seed = from; seed < from + count; seed += 1) {

@@ -5,7 +5,9 @@ const rounds = 3;
 /** The simulated Fleet needs some minutes to label 1,500 apps. */
 const mergeMs = 300_000;
 
-/** Fleet labels every BundleDeployment anew for a commit, one by one. A flood would let Signalman take them all in one step. */
+/**
+ * For each commit, Fleet relabels every BundleDeployment, one by one. A flood would let Signalman process them all in one step.
+ */
 export const trickle: Figure = {
   name: "trickle",
   title: "A pull request changes one of many apps, and Fleet's changes come one by one",

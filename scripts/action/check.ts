@@ -1,4 +1,4 @@
-/** The program of action.yml. */
+/** The entry point of action.yml. */
 import { globSync } from "node:fs";
 import { input, runSubcommand } from "./run-subcommand.ts";
 

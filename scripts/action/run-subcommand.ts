@@ -17,13 +17,13 @@ export function input(name: string): string {
 export async function runSubcommand(args: readonly string[]): Promise<void> {
   const built = join(root, "dist/src/main.js");
   const isBuilt = existsSync(built);
-  // npm writes this file last, so a job's second action knows that the libraries are complete.
+  // npm writes this file last, so a job's second action can use it to detect that the libraries are fully installed.
   if (!isBuilt && !existsSync(join(root, "node_modules/.package-lock.json"))) installLibraries();
   process.argv.splice(2, Infinity, ...args);
   await import(pathToFileURL(isBuilt ? built : join(root, "src/main.ts")).href);
 }
 
-/** npm runs no package's script, and gets neither the workflow's token nor the runner's. */
+/** npm runs no package scripts, and gets neither the workflow's token nor the runner's. */
 function installLibraries(): void {
   const variables = Object.entries(process.env).filter(([name]) => !/^(INPUT_|ACTIONS_|(GITHUB|GH)_TOKEN$)/.test(name));
   console.log("::group::Install Signalman's dependencies (not needed with a release tag)");

@@ -26,7 +26,7 @@ async function packageIn(folder: string): Promise<BundledPackage> {
   return { name, version, license, licenceText: file === undefined ? "" : await readFile(join(folder, file), "utf8") };
 }
 
-/** The packages' licences, which their authors require wherever their code is handed on. */
+/** The packages' licence texts, which must be included wherever their code is redistributed. */
 export function licencesOf(packages: readonly BundledPackage[]): string {
   const texts = packages.map((it) => `${it.name} ${it.version}: ${it.license}\n\n${it.licenceText.trim()}\n`);
   return texts.join(`\n${"-".repeat(80)}\n\n`);

@@ -1,6 +1,6 @@
 /**
- * The start of the built program. It adds what the program and its libraries use and Node 20 lacks, because Debian ships that
- * Node. On a newer Node it changes nothing.
+ * The entry point of the built program. It adds the APIs that the program and its libraries use but that are missing in Node 20,
+ * because Debian ships that version. On a newer Node it changes nothing.
  */
 import { setMaxListeners } from "node:events";
 import workerThreads from "node:worker_threads";
@@ -32,8 +32,8 @@ function groupInObject(...call: Parameters<typeof groupInMap<PropertyKey>>): unk
 }
 
 /**
- * Each request that is under way listens to the signal that stops the program, and stops listening when it ends. So one signal
- * rightly has many listeners. Node 24 sets no limit for a signal, but Node 20 takes the eleventh listener for a leak and warns.
+ * Each request in flight listens to the program's shutdown signal, and removes its listener when it ends, so many listeners on
+ * one signal are expected. Node 24 sets no limit for a signal, but Node 20 treats the eleventh listener as a leak and warns.
  * Other kinds of event sources keep their limit.
  */
 function listenWithoutLimit(this: AbortSignal, ...call: Parameters<EventTarget["addEventListener"]>): void {
@@ -47,7 +47,7 @@ addMissing(Map, "groupBy", groupInMap);
 addMissing(Object, "groupBy", groupInObject);
 // undici marks its objects so that they cannot be passed to another thread. Signalman passes none.
 addMissing(workerThreads, "markAsUncloneable", () => {});
-// undici needs this name to load. Signalman refuses an answer in zstd before it is decoded (http/guarded-fetch.ts).
+// undici does not load without this export. Signalman rejects a zstd response before it is decoded (http/guarded-fetch.ts).
 addMissing(zlib, "createZstdDecompress", () => {
   throw new Error("The answer is compressed with zstd, which needs Node 22.15 or newer");
 });

@@ -21,7 +21,7 @@ export function chartFiles(): readonly (readonly [string, string])[] {
 
 function withCatalogFields(text: string): string {
   const chart = parseDocument(text);
-  // The project has no address at which a file could be served.
+  // The logo is embedded, because the project has no URL from which a file could be served.
   const logo = Buffer.from(read("src/commands/board/browser/icon.svg").trim());
   chart.set("icon", `data:image/svg+xml;base64,${logo.toString("base64")}`);
   const crds = customResources.map(({ kind, plural, description }) => {

@@ -1,7 +1,7 @@
 import { parse } from "yaml";
 
 export interface ChartValue {
-  /** As `--set` takes it: `image.tag`. */
+  /** In the syntax of `--set`: `image.tag`. */
   readonly path: string;
   readonly description: string;
   readonly default: unknown;
@@ -39,7 +39,9 @@ export interface ValuesSchema {
   readonly properties?: Readonly<Record<string, ValuesSchema>>;
 }
 
-/** The schema with a description on each of its values. Throws if a value has none, or if the schema lacks a described one. */
+/**
+ * Adds a description to each value of the schema. Throws if a value has none, or if a described value is missing from the schema.
+ */
 export function describeSchema(schema: ValuesSchema, descriptions: ReadonlyMap<string, string>): ValuesSchema {
   const unused = new Set(descriptions.keys());
   const describeChildren = (parent: ValuesSchema, prefix: string): ValuesSchema => {

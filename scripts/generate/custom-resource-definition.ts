@@ -7,7 +7,7 @@ export interface PrinterColumn {
   readonly type: "string" | "integer" | "date";
   readonly jsonPath: string;
   readonly description?: string;
-  /** 1: shown with -o wide alone. */
+  /** 1: shown only with -o wide. */
   readonly priority?: number;
 }
 
@@ -31,7 +31,7 @@ export function customResourceDefinition(resource: CustomResource): string {
   const definition = {
     apiVersion: "apiextensions.k8s.io/v1",
     kind: "CustomResourceDefinition",
-    // Helm removes what a release has when it goes, and with a definition everything of its kind.
+    // Uninstalling a Helm release deletes its objects, and deleting a CRD deletes every object of its kind.
     metadata: { name: `${plural}.${apiGroup}`, annotations: { "helm.sh/resource-policy": "keep" } },
     spec: {
       group: apiGroup,

@@ -32,10 +32,10 @@ interface Wanted {
 
 const targetOf = ({ expression, legend = "" }: Wanted) => ({ refId: "A", datasource, expr: expression, legendFormat: legend });
 
-/** One number, large: red from `bad` on, or below it where less is worse. */
+/** A panel with one large number. It is red at or above `bad`, or below `bad` if lower values are worse. */
 function number(wanted: Wanted, { bad, isLessWorse = false }: { bad: number; isLessWorse?: boolean }): Panel {
   const [low, high] = isLessWorse ? ["red", "green"] : ["green", "red"];
-  // In JSON the first one is null, as Grafana itself writes it.
+  // In JSON, the first value becomes null, which is what Grafana itself writes.
   const steps = [
     { value: -Infinity, color: low },
     { value: bad, color: high },
@@ -58,7 +58,7 @@ function number(wanted: Wanted, { bad, isLessWorse = false }: { bad: number; isL
   };
 }
 
-/** Lines over time, or bars for what is counted. */
+/** A time series panel: lines, or bars for counts. */
 function course(wanted: Wanted, style: GraphDrawStyle = GraphDrawStyle.Line): Panel {
   return {
     type: "timeseries",
@@ -81,7 +81,7 @@ function course(wanted: Wanted, style: GraphDrawStyle = GraphDrawStyle.Line): Pa
   };
 }
 
-/** How often something happened since the point before. */
+/** The number of occurrences since the previous data point. */
 const counted = (by: string, series: string) => `sum by (${by}) (increase(${series}[$__rate_interval]))`;
 
 const now: readonly Panel[] = [
@@ -245,7 +245,9 @@ function row(panels: readonly Panel[], { top, width, height }: { top: number; wi
   });
 }
 
-/** deploy/chart/files/dashboard.json: its form is checked by Grafana's own types, its metrics' names by the compiler. */
+/**
+ * Generates deploy/chart/files/dashboard.json. Grafana's own types check its structure, and the compiler checks its metric names.
+ */
 export function dashboard(): string {
   const panels = [
     ...row(now, { top: 0, width: 4, height: 4 }),

@@ -19,7 +19,7 @@ export const deliverySpecSchema = z
     part: count("Index of this part. A part holds at most 80 KiB; additional streams are stored in another part."),
     pending: count("Streams with pending messages."),
     failing: count("Streams whose delivery is failing."),
-    // Absent in what an earlier version stores, which may run beside this one while it is replaced.
+    // Optional, because an earlier version does not store it, and may still be running during an upgrade.
     abandoned: count(
       "Number of messages that were abandoned after 72 hours of retries, or dropped from a full queue.",
     ).optional(),
@@ -34,5 +34,5 @@ export const deliverySpecSchema = z
   .describe("Identifies the streams stored here. Deleting a Delivery resets them; earlier events are not reported again.");
 
 type Written = z.output<typeof deliverySpecSchema>;
-/** Does not compile where the program writes what the schema does not take. */
+/** Fails to compile if the program writes something that the schema does not accept. */
 export const takesWhatIsWritten: (spec: DeliverySpec) => Written = (spec) => ({ ...spec, streams: [...spec.streams] });

@@ -11,7 +11,7 @@ import { shownJson } from "./shown-json.ts";
 import { tableRow } from "./table-row.ts";
 import { withoutRepeats } from "./without-repeats.ts";
 
-/** As it stands in a Notification's messages: Notification/NAMESPACE/NAME/DESTINATION:GITREPO:TARGET. */
+/** The stream as it appears in a Notification's messages: Notification/NAMESPACE/NAME/DESTINATION:GITREPO:TARGET. */
 const stream = "Notification/fleet-default/deployments/chat:fleet-default/shop:";
 
 /** docs/reference/events.md */

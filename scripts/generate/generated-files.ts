@@ -7,7 +7,7 @@ import { notificationReference } from "./notification-reference.ts";
 import { customResources } from "./resources.ts";
 import { settingsReference } from "./settings-reference.ts";
 
-/** Every file that is made from the program's own schemas: path from the repository's root, and text. */
+/** Every file that is generated from the program's own schemas, as its path from the repository's root and its text. */
 export function generatedFiles(): ReadonlyMap<string, string> {
   // Helm reads nothing outside of its chart.
   const definitions = ["deploy/crds", "deploy/chart/files/crds"].flatMap((folder) =>

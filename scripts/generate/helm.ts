@@ -4,7 +4,7 @@ import { delimiter, join } from "node:path";
 
 const chart = join(import.meta.dirname, "../../deploy/chart");
 
-/** Where helm is: `HELM`, the path, or where test/node/cluster/install.sh puts it. Null where it is nowhere. */
+/** Finds helm: in `HELM`, on the PATH, or where test/node/cluster/install.sh installs it. Returns null if it is not found. */
 export function findHelm(env: Readonly<Record<string, string | undefined>> = process.env): string | null {
   const cache = env["XDG_CACHE_HOME"] ?? join(env["HOME"] ?? "/root", ".cache");
   const installed = join(env["SIGNALMAN_NODE_FOLDER"] ?? join(cache, "signalman/node"), "kubernetes/bin");
@@ -22,11 +22,11 @@ function isProgram(path: string): boolean {
 }
 
 export interface RenderOptions {
-  /** As `--set` takes them: `name=value`. */
+  /** In the syntax of `--set`: `name=value`. */
   readonly set?: readonly string[];
   /** A whole file of values. */
   readonly valuesFile?: string;
-  /** Files of templates/ whose objects are wanted; all where it is not given. */
+  /** The files of templates/ to render; all by default. */
   readonly only?: readonly string[];
   readonly release?: string;
   readonly namespace?: string;

@@ -43,7 +43,7 @@ function table(rows: readonly FieldRow[]): string {
   return ["| Field | Type | Description |", "|---|---|---|", ...rows.map(tableRow)].join("\n");
 }
 
-/** One row a field, parents before their children; the fields that are needed are bold. */
+/** One row per field, with parents before their children. Required fields are bold. */
 function rowsOf(schema: StructuralSchema, path: string): readonly FieldRow[] {
   const required = (schema["required"] ?? []) as readonly string[];
   return Object.entries(schema.properties ?? {}).flatMap(([name, field]) => {
@@ -60,7 +60,7 @@ function rowsOf(schema: StructuralSchema, path: string): readonly FieldRow[] {
   });
 }
 
-/** Its values would repeat the paths of the table above it. */
+/** Listing the allowed values would repeat the field paths of the table above. */
 const overridableType = "list of field paths, such as `webhook.body` or `github.commitStatus.context`";
 
 const sameFields = "Same fields as in `spec`.";

@@ -57,7 +57,7 @@ export const notificationStatusSchema = z.strictObject({
 });
 
 type Written = z.output<typeof notificationStatusSchema>;
-/** Does not compile where the program writes what the schema does not take. */
+/** Fails to compile if the program writes something that the schema does not accept. */
 export const takesWhatIsWritten: (status: NotificationStatus) => Written = (status) => ({
   ...status,
   conditions: [...status.conditions],

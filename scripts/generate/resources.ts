@@ -21,7 +21,10 @@ const notificationColumns: readonly PrinterColumn[] = [
   age,
 ];
 
-/** The schema of `spec` with the former names of `events` in each destination, those of targets too (legacy-events.ts says why). */
+/**
+ * The schema of `spec`, with the legacy names of `events` in each destination, including those of targets (legacy-events.ts
+ * explains why).
+ */
 function withFormerEvents(schema: z.ZodType): StructuralSchema {
   const spec = withAlias(structuralSchema(schema));
   const targets = spec.properties?.["targets"];

@@ -1,4 +1,4 @@
-/** JSON as documents show it: lists of texts in one line. */
+/** Formats JSON for the documents, with each list of strings on one line. */
 export function shownJson(value: unknown): string {
   return JSON.stringify(value, null, 2).replaceAll(
     /\[\s+("[^"]*"(?:,\s+"[^"]*")*)\s+\]/g,

@@ -11,7 +11,7 @@ export interface StructuralSchema {
 
 type JsonSchema = Readonly<Record<string, unknown>>;
 
-/** Keywords that a structural schema takes as they are. */
+/** Keywords that a structural schema accepts unchanged. */
 const kept = [
   "description",
   "type",
@@ -32,14 +32,14 @@ const kept = [
   "x-kubernetes-validations",
 ];
 /**
- * Keys of zod's schema that Kubernetes handles differently. It prunes unknown fields or refuses them by `fieldValidation`, and
- * it does not check the keys of maps.
+ * Keys of zod's schema that Kubernetes handles differently. It prunes or rejects unknown fields, depending on `fieldValidation`,
+ * and it does not check the keys of maps.
  */
 const dropped = new Set(["$schema", "additionalProperties", "propertyNames", "const", "properties", "items", "id"]);
 
 /**
- * The structural OpenAPI schema of a zod schema, as CustomResourceDefinitions take it. Throws for what has no structural form (a union, a
- * reference): write the schema without it.
+ * Converts a zod schema to the structural OpenAPI schema that a CustomResourceDefinition requires. Throws on a construct that has
+ * no structural form (a union, a reference), so write the schema without those.
  */
 export function structuralSchema(schema: z.ZodType): StructuralSchema {
   return structural(z.toJSONSchema(schema, { reused: "inline", io: "input" }), "");
@@ -65,7 +65,7 @@ function structural(schema: JsonSchema, path: string): StructuralSchema {
   };
 }
 
-/** `false` (no other fields) and `{}` (any) are no schemas of their own. */
+/** `false` (no other fields) and `{}` (any) do not count as schemas. */
 function isSchema(value: unknown): value is JsonSchema {
   return typeof value === "object" && value !== null && Object.keys(value).length > 0;
 }

@@ -4,12 +4,12 @@ export type FieldRow = readonly string[];
 /** Fewer fields than this are quicker to read in place than to look up. */
 const sharedFieldsMin = 3;
 
-/** So is a meaning of fewer characters than this. */
+/** A meaning with fewer characters than this is also quicker to read in place. */
 const sharedMeaningMin = 60;
 
 /**
- * Leaves out the fields of an object if an earlier object has them all, with the same types and meanings. The object's row then
- * names that one, and so does a row that repeats a long meaning. The rows of an earlier table count too.
+ * Omits the fields of an object if an earlier object has them all, with the same types and meanings. The object's row then refers
+ * to the earlier one, and so does a row that repeats a long meaning. The rows of an earlier table count too.
  */
 export function withoutRepeats(rows: readonly FieldRow[], earlierRows: readonly FieldRow[] = []): FieldRow[] {
   const all = [...earlierRows, ...rows];
@@ -32,7 +32,7 @@ export function withoutRepeats(rows: readonly FieldRow[], earlierRows: readonly 
   });
 }
 
-/** The rows below a path, by their names and as texts that do not contain the path. */
+/** The rows below a path, by name. Their texts do not contain the path. */
 interface Fields {
   readonly path: string;
   readonly texts: ReadonlyMap<string, string>;

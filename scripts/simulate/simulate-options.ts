@@ -1,15 +1,15 @@
 import { parseArgs } from "node:util";
 
 export interface SimulateOptions {
-  /** Of the first world. */
+  /** The seed of the first world. */
   readonly seed: number;
-  /** Worlds; for a sabotage, the most that are played before it counts as not found. */
+  /** The number of worlds. For a sabotage, the maximum number that run before it counts as not detected. */
   readonly runs: number;
-  /** Broken worlds after which a thread stops. */
+  /** The number of failed worlds after which a thread stops. */
   readonly failuresMax: number;
-  /** Threads; never more than worlds. */
+  /** The number of threads; never more than the number of worlds. */
   readonly jobs: number;
-  /** Its name, "list" or "all"; "" for none. */
+  /** The name of a sabotage, "list" or "all"; "" for none. */
   readonly sabotage: string;
   readonly isTraced: boolean;
   readonly allowsKnownFaults: boolean;
@@ -66,7 +66,7 @@ export function simulateOptions(args: readonly string[], freshSeed: number): Sim
   }
 }
 
-/** Throws a RangeError where it is not a whole number from 1 on. */
+/** Throws a RangeError if the text is not a positive integer. */
 function numberOf(name: string, text: string): number {
   const value = Number(text);
   if (Number.isSafeInteger(value) && value > 0) return value;

@@ -1,14 +1,14 @@
-/** So wide are lines of prose in documents: a change to a sentence is then a change to a line or two. */
+/** The width of prose in documents. With wrapped lines, editing a sentence changes only a line or two. */
 export const proseWidth = 100;
 
 /**
- * Markdown with its prose wrapped. Only a paragraph or list entry that has a line which is too long is wrapped anew, so a change stays small. Tables,
- * headings, fenced blocks and what a program writes (`<!-- name --> … <!-- /name -->`) stay as they are.
+ * Wraps the prose of a Markdown text. A paragraph or list entry is rewrapped only if one of its lines is too long, so diffs stay
+ * small. Tables, headings, fenced blocks and generated sections (`<!-- name --> … <!-- /name -->`) stay unchanged.
  */
 export function wrapProse(text: string): string {
   const wrapped: string[] = [];
   let entry: string[] = [];
-  /** The fence or mark that ends what is left as it is. */
+  /** The fence or marker that ends the current verbatim block. */
   let end: string | null = null;
   const finishEntry = () => {
     wrapped.push(...(entry.some((line) => line.length > proseWidth) ? wrapEntry(entry) : entry));
@@ -63,7 +63,10 @@ function wrapEntry(lines: readonly string[]): string[] {
   return [...wrapped, current];
 }
 
-/** Code and links stay on one line, and no line begins with what Markdown takes for a list, a heading, a quotation or a table. */
+/**
+ * Code and links stay on one line, and no line begins with text that Markdown would parse as a list, a heading, a quotation or a
+ * table.
+ */
 function wordsOf(text: string): string[] {
   const words = text.match(/(?:`[^`]*`|\[(?:`[^`]*`|[^\]`])*\]\([^)]*\)|[^\s`])+/g) ?? [];
   return words.reduce<string[]>((kept, word) => {

@@ -5,11 +5,13 @@ import { isByApp } from "./own-apps.ts";
 import { repositoryWith } from "./repository-with.ts";
 import type { Checker, Violation } from "./violation.ts";
 
-/** Matches reports of drift. They are true: a refused commit can leave resources that differ from the commit Fleet returns to. */
+/**
+ * Matches reports of drift. They are true: a rejected commit can leave resources that differ from the commit Fleet returns to.
+ */
 const differs = / differs| is missing| is not in the commit/;
 
 /**
- * Checks that a commit is not blamed for an earlier commit's error, which stays in Fleet's objects while an agent is silent.
+ * Checks that a commit is not blamed for an earlier commit's error, which stays in Fleet's objects while an agent is offline.
  * Skips worlds in which a bundle became unhealthy or drifted.
  */
 export const blame: Checker<SimulatedWorld> = (world) => {
@@ -20,7 +22,7 @@ export const blame: Checker<SimulatedWorld> = (world) => {
     const repository = repositoryWith(world.find(gitRepoOf(context)), sha);
     // A status on a pull request's head is about the merge commit.
     const isHead = [...repository.commits.values()].some((it) => it.pullRequest?.headSha === sha);
-    // A status by app names the changes that it cannot tell apart, and one of them must be at fault.
+    // A status by app names all changes that could have caused the failure, and one of them must be the cause.
     const suspects = [sha, ...(isByApp(world, context) ? sharersIn(description, repository) : []).map((it) => it.sha)];
     // If a commit's Job cloned another commit, that one fails under this commit's name (src/core/verdict/README.md#failed).
     const strays = world.fleet.strayClones.filter(
@@ -32,7 +34,10 @@ export const blame: Checker<SimulatedWorld> = (world) => {
   });
 };
 
-/** The commits that a failure says it is shared with. If it counts some without naming them, any may be meant. */
+/**
+ * The other commits that a failure status names as part of the same rollout. If it counts some without naming them, any commit
+ * may be meant.
+ */
 function sharersIn(description: string, { commits }: RepositoryTruth): readonly TrueCommit[] {
   const names = /\(in one rollout with ([^)]+)\)/.exec(description)?.[1]?.split(/,? /) ?? [];
   const isNamed = ({ sha, pullRequest }: TrueCommit) => names.includes(pullRequest ? `#${pullRequest.number}` : sha.slice(0, 7));

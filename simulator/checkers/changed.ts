@@ -39,9 +39,9 @@ function isDenied(world: SimulatedWorld, before: Success, { status, release }: S
   const gitRepo = gitRepoOf(status.context);
   const wanted = world.wanted.of(gitRepo).filter((it) => it.fromMs <= status.ms);
   const [former, last] = wanted.slice(-2);
-  // A commit in between may have brought the change, or another one that this commit takes back.
+  // A commit in between may have made the change, or made another change that this commit reverts.
   if (former?.sha !== before.status.sha || last?.sha !== status.sha || before.status.ms > last.fromMs) return false;
-  // So may a forced sync, a late webhook, or a cluster that joins or moves.
+  // A forced sync, a late webhook, or a cluster that joins or moves may have the same effect.
   if (
     world.truth.redeployedMs.some((ms) => ms >= former.fromMs && ms <= status.ms) ||
     world.isDisturbed ||
@@ -49,9 +49,10 @@ function isDenied(world: SimulatedWorld, before: Success, { status, release }: S
   )
     return false;
   if (status.description.startsWith("No changes")) return release !== before.release;
-  // A process that died before it stored the ids leaves its successor in doubt, and then a commit counts as a change.
+  // If a process died before it stored the ids, its successor cannot compare them, so a commit counts as a change.
   const hasRestarted = world.ledger.of("look").some(({ why, ms }) => why === "start" && ms >= former.fromMs && ms <= status.ms);
-  // Fleet left the former commit after its success, and came back. The way back is a change that no status has reported.
+  // Fleet left the previous commit after its success, and then returned to it. The return is a change that no status has
+  // reported.
   const hasReturned = before.status.ms < former.fromMs;
   return release === before.release && !hasRestarted && !hasReturned;
 }

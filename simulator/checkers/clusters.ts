@@ -16,9 +16,9 @@ interface Told {
 }
 
 /**
- * Checks that each report on a cluster is true: its agent was silent for that long, or checked in. All clusters start online,
- * and a state is reported again only if it changed in between. If a state lasts long enough after the faults end, the last
- * message must report it.
+ * Checks that each report on a cluster is true: its agent missed check-ins for that long, or checked in. All clusters start
+ * online, and a state is reported again only if it changed in between. If a state lasts long enough after the faults end, the
+ * last message must report it.
  */
 export const clusters: Checker<SimulatedWorld> = (world) => {
   const told = world.ledger.of("hook").flatMap((hook) => (hook.receiver === receivers.clusters ? [toldCluster(hook)] : []));
@@ -41,7 +41,7 @@ function toldCluster(hook: Hook): Told {
 
 type Span = readonly [fromMs: number, toMs: number];
 
-/** True if the cluster was in the reported state at some moment of the span. */
+/** True if the cluster was in the reported state at some point in the interval. */
 function wasSo({ checkins, skewMs }: SimulatedWorld, told: Pick<Told, "cluster" | "isOffline">, [fromMs, toMs]: Span): boolean {
   const silences = checkins.silences(told.cluster);
   // A fast clock finds the cluster offline earlier, and a slow clock later.
@@ -76,7 +76,7 @@ function inPlace(taken: readonly Told[]): readonly Told[] {
   return [...byId.values()].toSorted((one, other) => one.hook.sequence - other.hook.sequence);
 }
 
-/** Checks the last message at the end of the world, and at the end of each offline span that had to be reported. */
+/** Checks the last message at the end of the world, and at the end of each offline interval that had to be reported. */
 function losses(world: SimulatedWorld, taken: ReadonlyMap<string, readonly Told[]>): Violation[] {
   const { isThere, forms } = world.notification;
   if (!world.hasClusterNews || !isThere || !forms.now("clusters").isThere) return [];
@@ -96,7 +96,8 @@ function losses(world: SimulatedWorld, taken: ReadonlyMap<string, readonly Told[
 }
 
 /**
- * A cluster that is already silent when the destination first asks is stored, but not reported (docs/guarantees.md, clusters).
+ * A cluster that is already offline when the destination first subscribes is stored, but not reported (docs/guarantees.md,
+ * clusters).
  */
 function mustBeTold(world: SimulatedWorld, { fromMs, toMs }: { fromMs: number; toMs: number }): boolean {
   const startsMs = world.ledger.of("look").flatMap((it) => (it.why === "start" && it.ms < toMs ? [it.ms] : []));

@@ -47,7 +47,7 @@ interface Pair {
   readonly named: TrueCommit;
   /** True if a GitRepo of the repository went from `own` back to `named`, which had run before. */
   readonly hasReturned: () => boolean;
-  /** True if one branch or tag brought both to a GitRepo. */
+  /** True if a GitRepo got both commits from the same branch or tag. */
   readonly haveSameRef: () => boolean;
 }
 
@@ -96,7 +96,7 @@ function wrongMarks(
 ): string[] {
   const { name, repository } = gitRepo;
   const names = marks.namesOf(name);
-  // A status under a former context stays unchanged.
+  // A status under a previous context stays unchanged.
   if (names.length > 1) return [];
   const ours = statuses.filter((it) => it.repository === repository.name && names.includes(it.context));
   const shown = new Map(ours.map((it) => [it.sha, it]));
@@ -119,7 +119,7 @@ function wrongMarks(
   return [...others.map(text), ...heads];
 }
 
-/** Descriptions which say that a commit does not run or is no longer reported. */
+/** Descriptions which state that a commit is not running or is no longer reported. */
 const notDeployed =
   /^Rolled back to |, which contains this commit, failed|^Deployed with \w+, then changed outside git on |^Not deployed: |^No longer reported/;
 
@@ -134,7 +134,7 @@ function isDenied(
   return relation === "behind" && state === "success" && !wasLeft(world, gitRepo, sha);
 }
 
-/** True if the text says "Reverted" of a change that a later commit does revert, while Fleet runs a commit from before both. */
+/** True if the text is "Reverted" for a change that a later commit does revert, while Fleet runs a commit from before both. */
 function staysReverted(
   text: string,
   { repository, sha, commit }: { repository: RepositoryTruth; sha: string; commit: string },

@@ -7,9 +7,9 @@ import type { Checker, Violation } from "./violation.ts";
 import { statesOf } from "../world/comment-table.ts";
 
 /**
- * Checks that no other user's comment is edited, and that each pull request which is deployed at the end has a comment that says
- * so, if it was merged while its GitRepo was reported on. The second check skips:
- * - worlds in which a Notification or a GitRepo was created or deleted, because a merge may predate first sight;
+ * Checks that no other user's comment is edited, and that each pull request which is deployed at the end has a comment that
+ * reports this, if it was merged while its GitRepo was reported on. The second check skips:
+ * - worlds in which a Notification or a GitRepo was created or deleted, because a merge may predate the first observation;
  * - repositories in which the host hid a commit until the product stopped waiting;
  * - merges before any process had stored the GitRepo's stream (docs/guarantees.md, delivery).
  */

@@ -27,7 +27,7 @@ interface Missing {
 }
 
 /**
- * Checks that under `every` each stored message arrives, except for as many as its stream counts as dropped or given up. Skips
+ * Checks that under `every` each stored message arrives, except for as many as its stream counts as dropped or abandoned. Skips
  * destinations that are removed or suspended, or that had `order: latest` for a while.
  */
 export const everyMessage: Checker = (world) => {
@@ -73,7 +73,7 @@ function isOwed(world: ObservedWorld, { stream, save }: Missing): boolean {
   const { by, destination, gitRepo } = whoseStream(stream);
   // No shard owns a GitRepo that was deleted while it moved between two shards that were both down (docs/reference/guarantees-in-detail.md).
   if (world.shards.length > 1 && gitRepo !== "" && !world.find(gitRepo).isThere) return false;
-  // A message is not owed if the former shard first stored it after the takeover (docs/reference/guarantees-in-detail.md).
+  // A message need not arrive if the previous shard first stored it after the takeover (docs/reference/guarantees-in-detail.md).
   const given = world.given.get(gitRepo);
   if (given !== undefined && save.ms > given.ms && save.shard !== given.shard) return false;
   const target = stream.split(":")[2] ?? "";
@@ -81,7 +81,7 @@ function isOwed(world: ObservedWorld, { stream, save }: Missing): boolean {
   if (isDivided && truth.targetSinceMs({ gitRepo, target }) === Infinity) return false;
   const notification = [world.notification, world.team].find((it) => it?.name === by) ?? null;
   if (notification === null) return false;
-  // A queued message is dropped if its GitRepo is deleted while the Notification is silent about that GitRepo.
+  // A queued message is dropped if its GitRepo is deleted while the Notification is not reporting on that GitRepo.
   const absences = world.gitRepos.find((it) => it.name === gitRepo)?.absences ?? [];
   const isLeft = ({ fromMs, toMs }: { fromMs: number; toMs: number }) =>
     toMs === Infinity || (toMs > save.ms && absences.some((it) => it.fromMs >= fromMs && it.fromMs <= toMs));
@@ -94,8 +94,9 @@ function isOwed(world: ObservedWorld, { stream, save }: Missing): boolean {
 /**
  * True if the message arrived under another id. There are three causes:
  * - Its template or URL changed while it was queued. The sequence stays the same.
- * - Its GitRepo moved, and the former shard's last write came after the new shard began. The new shard sent its own message.
- * - A dead process's late write created its Delivery, so no write of the successor was refused. That sent its own message too.
+ * - Its GitRepo moved, and the previous shard's last write came after the new shard began. The new shard sent its own message.
+ * - A dead process's late write created its Delivery, so no write of the successor was rejected. The successor sent its own
+ *   message too.
  */
 function cameOtherwise({ ledger, shards }: ObservedWorld, { save, stream, message }: Missing): boolean {
   const { sequence, event, commit } = message;
@@ -110,7 +111,7 @@ function cameOtherwise({ ledger, shards }: ObservedWorld, { save, stream, messag
   });
 }
 
-/** How many messages a stream says that it has dropped. */
+/** The number of messages that a stream counts as dropped. */
 function droppedOf({ ledger }: ObservedWorld, stream: string): number {
   const all = ledger.of("save").flatMap(({ streams }) => streams.map((it) => JSON.parse(it) as StoredStream));
   return Math.max(0, ...all.map(({ identity, dropped }) => (toStreamKey(identity) === stream ? dropped : 0)));

@@ -26,7 +26,7 @@ interface Span {
   readonly toMs: number;
 }
 
-/** A part of a process's time in which it saw everything. */
+/** An interval in which one process observed every change. */
 interface SeenSpan extends Span {
   /** When the process began. */
   readonly begunMs: number;
@@ -44,7 +44,7 @@ interface Listener {
   readonly told: readonly Pick<ToldEvent, "timestampMs" | "at" | "type">[];
 }
 
-/** The true state of a commit in a time span. It must be reported if it lasts for `graceMs`. */
+/** The true state of a commit during an interval. It must be reported if it lasts for `graceMs`. */
 interface State extends Span {
   readonly commit: string;
   readonly what: "begins" | "runs" | "fails";
@@ -86,7 +86,8 @@ function listenersOf(world: SimulatedWorld): readonly Listener[] {
   const heard = all.flatMap(({ by, destination }) =>
     gitRepos.flatMap((gitRepo): Listener[] => {
       const isHeard = gitRepo.isThere && by.isThere && by.selects(gitRepo.name) && by.forms.now(destination).isThere;
-      // After a change of repository, the queued messages go first, then only the new one's current state (docs/reference/guarantees-in-detail.md).
+      // After a change of repository, the queued messages are sent first, then only the new repository's current state
+      // (docs/reference/guarantees-in-detail.md).
       if (!isHeard || (mayBeSuperseded && gitRepo.formerly !== undefined)) return [];
       const stream = `Notification/${namespace}/${by.name}/${destination}:${namespace}/${gitRepo.name}:`;
       const hearsBeginnings = destination !== "chat" && !by.forms.now(destination).isBrief;
@@ -138,7 +139,7 @@ function statesOf(world: SimulatedWorld, listener: Listener): readonly State[] {
         toMs: Math.min(wanted.toMs, span.toMs),
       };
       if (during.fromMs >= during.toMs) return [];
-      // The start of a rollout need not be reported if it happened before first sight.
+      // The start of a rollout need not be reported if it happened before the first observation.
       const isBeginning = listener.hearsBeginnings && wanted.fromMs > Math.max(span.fromMs, by.changedMs, addedMs);
       return [...(isBeginning ? [beginning(world, listener, during)] : []), ...outcomes(world, listener, during)];
     }),
@@ -146,8 +147,8 @@ function statesOf(world: SimulatedWorld, listener: Listener): readonly State[] {
 }
 
 /**
- * The spans in which one process observed a GitRepo, with no watch cut and no act on that GitRepo. If saves failed, ended terms
- * are skipped, because unstored state is lost with its process (docs/reference/guarantees-in-detail.md).
+ * The intervals in which one process observed a GitRepo, with no watch cut and no act on that GitRepo. If saves failed, ended
+ * terms are skipped, because unstored state is lost with its process (docs/reference/guarantees-in-detail.md).
  */
 function seenSpans({ ledger, shards, faults, nowMs }: SimulatedWorld, gitRepo: string): readonly SeenSpan[] {
   const touched = ledger.of("told").flatMap(({ ms, text }) => (text.includes(gitRepo) ? [ms] : []));
@@ -178,7 +179,7 @@ function beginning(world: SimulatedWorld, { gitRepo, by }: Listener, wanted: Wan
   const isDrifted = world.truth
     .spells({ gitRepo: gitRepo.name, tree })
     .some((it) => it.kind === "drifted" && it.fromMs < toMs && it.toMs > fromMs);
-  // If an earlier commit's Job cloned this one, its error has had its grace already.
+  // If an earlier commit's Job cloned this one, the grace period of its error has already passed.
   const isCloned = world.fleet.strayClones.some((it) => it.gitRepo === gitRepo.name && it.sha === commit);
   const endedMs = isGood && !isDrifted ? timeOf(by, "settle") : isCloned ? 0 : failedMs;
   const waitedMs = world.questions.waitedMs(commit, [fromMs, fromMs + seenMs + endedMs]);
@@ -186,14 +187,14 @@ function beginning(world: SimulatedWorld, { gitRepo, by }: Listener, wanted: Wan
   return { fromMs, toMs, commit, what: "begins", saidBy: begun, graceMs };
 }
 
-/** A commit that already ran at first sight has no status that could stay green. */
+/** A commit that was already running at the first observation has no status that could stay green. */
 function fellIllUntold({ marksCommits, told }: Listener, { commit, ranBefore }: { commit: string; ranBefore: boolean }): boolean {
   return marksCommits === true && ranBefore && !told.some(({ at, type }) => at === commit && type === "GitRepoReady");
 }
 
 function outcomes(world: SimulatedWorld, listener: Listener, { sha: commit, ...wanted }: Wanted & SeenSpan): readonly State[] {
   const { gitRepo, by } = listener;
-  // Two later polls confirm a step back if GitHub does not (core/verdict/desired-commit.ts).
+  // Two later polls confirm a rollback if GitHub does not (core/verdict/desired-commit.ts).
   const confirmedMs = isForward(world, gitRepo, { ...wanted, sha: commit }) ? 0 : 2 * pollMaxMs(world);
   const repository = repositoryWith(gitRepo, commit);
   // A status by app has the states of the commit's own apps, and none if there are no such apps.
@@ -204,12 +205,12 @@ function outcomes(world: SimulatedWorld, listener: Listener, { sha: commit, ...w
     const span = { fromMs: Math.max(spell.fromMs, wanted.fromMs), toMs: Math.min(spell.toMs, wanted.toMs) };
     if (span.fromMs >= span.toMs || spell.kind === "unknown") return [];
     const seenMs = pollMaxMs(world) + rolloutMs + confirmedMs + world.questions.waitedMs(commit, [span.fromMs, span.toMs]);
-    // While the GitRepo is paused, a commit neither runs nor fails, whatever the clusters hold.
+    // While the GitRepo is paused, a commit neither runs nor fails, regardless of what is on the clusters.
     if (gitRepo.pauses?.some((it) => it.fromMs < span.toMs && it.toMs > span.fromMs) === true) return [];
     if (spell.kind !== "held") {
       if (fellIllUntold(listener, { commit, ranBefore: spells.some((it) => it.kind === "held" && it.toMs <= spell.fromMs) }))
         return [];
-      // A problem that was there before counts only after the agent has checked in.
+      // A pre-existing problem counts only after the agent has checked in.
       const graceMs = seenMs + checkinMs + timeOf(by, spell.kind === "drifted" ? "errorGrace" : "notReadyDeadline");
       return [{ ...span, commit, what: "fails", saidBy: failed, graceMs }];
     }
@@ -221,8 +222,9 @@ function outcomes(world: SimulatedWorld, listener: Listener, { sha: commit, ...w
 }
 
 /**
- * A commit that already runs at first sight is not reported. First sight happens again if a GitRepo is created again, or if a
- * former process's write of the stream arrived after its successor had read the store (docs/reference/guarantees-in-detail.md#discovery).
+ * A commit that is already running at the first observation is not reported. There is a new first observation if a GitRepo is
+ * recreated, or if a previous process's write of the stream arrived after its successor had read the store
+ * (docs/reference/guarantees-in-detail.md#discovery).
  */
 function isKnown(world: SimulatedWorld, { stream, gitRepo, told }: Listener, { fromMs, begunMs }: SeenSpan): boolean {
   const { addedMs = -Infinity } = gitRepo;
@@ -242,7 +244,9 @@ function pollMaxMs({ pollingIntervalMs }: SimulatedWorld): number {
   return pollingIntervalMs * (1 + worldTimings.pollJitter);
 }
 
-/** True if the state was reported in its span or by the last message before it. An unchanged state is not reported again. */
+/**
+ * True if the state was reported during its interval or by the last message before it. An unchanged state is not reported again.
+ */
 function isTold({ skewMs }: SimulatedWorld, listener: Listener, { fromMs, toMs, commit, saidBy }: State): boolean {
   const told = listener.marksCommits === true ? listener.told.filter(({ at }) => at === commit) : listener.told;
   const before = told.findLast((it) => it.timestampMs <= fromMs - skewMs);

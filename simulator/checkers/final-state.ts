@@ -2,7 +2,7 @@ import type { GitRepoOfWorld, SimulatedWorld } from "../simulation/simulated-wor
 import type { FleetTree } from "../world/fleet-content.ts";
 import type { ObservedNotification, ObservedWorld } from "./observed-world.ts";
 
-/** The true state of a GitRepo at the quiet end of a world. */
+/** The true state of a GitRepo once a world has settled. */
 export interface FinalState {
   readonly gitRepo: GitRepoOfWorld;
   readonly uid: string;
@@ -10,7 +10,7 @@ export interface FinalState {
   readonly target: string;
   readonly commit: string;
   readonly phase: "ready" | "failed";
-  /** True if this state may have existed already at the product's first sight. */
+  /** True if this state may already have existed at the product's first observation. */
   readonly mayBeOld: boolean;
 }
 
@@ -20,8 +20,8 @@ export function finalStates(world: ObservedWorld, by: ObservedNotification = wor
 }
 
 /**
- * The final states of each target that has clusters, or of the unnamed target if no cluster is known (core/reconcile/occupancy.ts). A
- * target that appears with the commit already deployed counts as first sight.
+ * The final states of each target that has clusters, or of the unnamed target if no cluster is known
+ * (core/reconcile/occupancy.ts). A target that appears with the commit already deployed counts as a first observation.
  */
 export function finalStatesOfTargets(world: SimulatedWorld): readonly FinalState[] {
   const by = world.notification;
@@ -62,8 +62,9 @@ function finalState(
 }
 
 /**
- * True if the tree ran at a possible first sight, as far as Fleet's agents had noticed. Looks before the GitRepo was created do
- * not count. Nor do looks after `knownMs`, because from then on the product knew its earlier reports.
+ * True if the tree was running at a possible first observation, as far as Fleet's agents had detected. Observations before the
+ * GitRepo was created do not count. Nor do those after `knownMs`, because from then on the product had a record of its earlier
+ * reports.
  */
 export function wasThere(
   world: ObservedWorld,

@@ -10,12 +10,12 @@ export interface StreamOfGitRepo {
 }
 
 /**
- * True if a process could treat the final state as existing before first sight (docs/guarantees.md, delivery). A process that
- * starts after the stream was stored knows the earlier reports, and must report any difference.
+ * True if a process could treat the final state as existing before its first observation (docs/guarantees.md, delivery). A
+ * process that starts after the stream was stored has a record of the earlier reports, and must report any difference.
  */
 export function isFirstSight(world: ObservedWorld, { gitRepo, commit, mayBeOld }: FinalState, stream: StreamOfGitRepo): boolean {
   const { tree } = gitRepo.repository.commit(commit);
-  // Stored streams prove nothing here: a target may be newer than the stored ones, and a deleted GitRepo is forgotten.
+  // Stored streams prove nothing here: a target may be newer than the stored ones, and the state of a deleted GitRepo is dropped.
   if (world.isDivided || gitRepo.absences.length > 0) return mayBeOld;
   return mayBeOld && wasThere(world, { ...stream, tree, knownMs: storedFromMs(world, stream) });
 }

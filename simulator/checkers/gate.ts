@@ -6,13 +6,14 @@ import { repositoryWith } from "./repository-with.ts";
 import { plainReturns } from "./returns.ts";
 import type { Violation } from "./violation.ts";
 
-/** An agent that is away for less misses no check-in by enough to be noticed. */
+/** If an agent is offline for less than this, no check-in is late enough to be detected. */
 const unnoticedSilenceMs = checkinMs + 120_000;
 
 /**
- * Checks that no gate is green early: the clusters have run the commit's own content, healthy and without a break, while a
- * process watched for `healthyForMs`. With a grace, a series of dips that is shorter than that is no break. Also checks that at the quiet end no gate is still counting, and that a
- * release which was taken back is not green.
+ * Checks that no gate is green early: the clusters must have run the commit's own content, healthy and without interruption,
+ * while a process watched for `healthyForMs`. With a grace period, a series of brief outages that is shorter than the grace
+ * period is not an interruption. Also checks that once the world has settled, no gate is still counting, and that a release which
+ * was rolled back is not green.
  */
 export function gate(world: SimulatedWorld, times: GateTimes): readonly Violation[] {
   const statuses = world.ledger.of("status");
@@ -47,14 +48,17 @@ function broken({ ms, context, sha }: Status, text: string): Violation {
   return { promise: "gate", ms, text: `${context} of ${sha} ${text}` };
 }
 
-/** The most healthy time that the status's commit had at any moment while the status was on its way, by the clusters themselves. */
+/**
+ * The longest healthy time that the status's commit had accumulated at any point while the status was in flight, according to the
+ * clusters' true state.
+ */
 function earnedIn(world: SimulatedWorld, { context, sha, sinceMs, ms: lastMs }: Status, times: GateTimes): number {
   const [, gitRepo = "", target = ""] = context.split("/");
   const { tree } = repositoryWith(world.find(gitRepo), sha).commit(sha);
   const { unseenMs } = world;
-  // A shorter healthy spell beside a dip is a round of a crash loop. No gate may ask for less.
+  // A shorter healthy interval next to a brief outage is one cycle of a crash loop. No gate may require less.
   const steadyMs = Math.min(600_000, times.healthyForMs / 2) - unseenMs;
-  // `spellMs` is the healthy time since the last dip. It is added once it is steady, or if no dip came before it.
+  // `spellMs` is the healthy time since the last outage. It is added once it is steady, or if no outage came before it.
   const zero = () => ({ keptMs: 0, spellMs: 0, seriesMs: 0 });
   let run = zero();
   const isSteady = () => run.seriesMs === 0 || run.spellMs >= steadyMs;
@@ -73,7 +77,7 @@ function earnedIn(world: SimulatedWorld, { context, sha, sinceMs, ms: lastMs }: 
       if (toMs > sinceMs - unseenMs) mostMs = Math.max(mostMs, earnedMs());
       continue;
     }
-    // No agent notices a shorter illness.
+    // No agent detects a shorter unhealthy interval.
     const noticedMs = Math.min(untilMs - fromMs, deniedMs + untilMs - fromMs - unseenMs);
     const isSameDip = deniedMs > unseenMs;
     deniedMs += untilMs - fromMs;

@@ -6,12 +6,12 @@ import type { ObservedWorld } from "./observed-world.ts";
 import { claimOf, held } from "./truth.ts";
 import type { Checker, Violation } from "./violation.ts";
 
-/** The maximum time until the product knows that a GitRepo was created, deleted, or follows another branch or revision. */
+/** The maximum time until the product detects that a GitRepo was created, deleted, or follows another branch or revision. */
 const unknownMs = 25_000;
 
 /**
- * Checks the group status of a repository's GitRepos. A success must be true of every member. At the quiet end, the status must
- * show the true state of the commit that they follow, and no other commit may be pending.
+ * Checks the group status of a repository's GitRepos. A success must be true of every member. Once the world has settled, the
+ * status must show the true state of the commit that they follow, and no other commit may be pending.
  */
 export const groups: Checker = (world) =>
   world.isGrouped ? [...world.ledger.of("status").flatMap((it) => lies(world, it)), ...losses(world), ...leftPending(world)] : [];
@@ -71,7 +71,10 @@ function loss(world: ObservedWorld, { branch, members }: { branch: string; membe
   return [{ promise: "groups", ms: world.nowMs, text: `${context} shows ${said} on ${commit}: ${truth}` }];
 }
 
-/** True if the GitRepo already ran the commit when it came to the branch. That is a group's first sight (docs/reference/guarantees-in-detail.md). */
+/**
+ * True if the GitRepo already ran the commit when it switched to the branch. That is a group's first observation
+ * (docs/reference/guarantees-in-detail.md).
+ */
 function beginsThere(world: ObservedWorld, { gitRepo: { name, movedMs, repository }, commit }: FinalState): boolean {
   return world.truth.wasTrue({ gitRepo: name, tree: repository.commit(commit).tree }, [movedMs, movedMs + 60_000]);
 }

@@ -66,7 +66,7 @@ const inside = [
   rest,
 ];
 
-/** Every promise that a world broke, in the order of time. */
+/** Every violation of a guarantee in a world, sorted by time. */
 export function check(world: SimulatedWorld): readonly Violation[] {
   return [...checkVisible(world), ...inside.flatMap((checker) => checker(world))].sort((a, b) => a.ms - b.ms);
 }

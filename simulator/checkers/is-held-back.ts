@@ -1,6 +1,9 @@
 import type { ObservedWorld } from "./observed-world.ts";
 
-/** True if a target only waits for other clusters: Fleet's rollout has not come to some of its own, and the rest run the commit. */
+/**
+ * True if a target is only waiting for other clusters: Fleet's rollout has not reached some of its clusters, and the rest run the
+ * commit.
+ */
 export function isHeldBack(world: ObservedWorld, name: string, target: string): boolean {
   const { fleet, stages } = world;
   const gitRepo = world.find(name);

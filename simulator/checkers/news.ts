@@ -75,12 +75,12 @@ function wasSo(world: SimulatedWorld, { hook, type, timestampMs, gitRepo, commit
   const span = [Math.min(fromMs, (absence?.fromMs ?? Infinity) - knownLateMs), hook.ms] as const;
   const content = releaseOf(repository.commit(commit).tree, path);
   const wanted = `${path}=${content?.manifest}`;
-  // A bundle that fails at once looks healthy to its agent for some seconds (fleet-facts §1.2, W8). If the watch is cut in that
-  // time, the settle time can end before the failure is seen.
+  // A bundle that fails immediately appears healthy to its agent for some seconds (fleet-facts §1.2, W8). If the watch is cut in
+  // that time, the settle time can end before the failure is observed.
   const seemsWell = content?.outcome.kind === "unhealthyLate" ? [wanted, `${wanted} ill`] : [wanted];
   return world.truth.heldOn({ gitRepo, cluster: targeted(world).indexOf(cluster), span }, (bundles) => {
     if (type === "BundleDeployed") return bundles.some((it) => seemsWell.includes(it));
-    // The product cannot know changes that an offline agent has not reported.
+    // The product cannot detect changes that an offline agent has not reported.
     if (bundles[0] === "offline") return true;
     if (type === "BundleDrifted") return bundles.some((it) => it.startsWith(`${path}=`) && it.endsWith(" changed"));
     return !bundles.includes(wanted) || laterFails(repository, { commit, path });

@@ -25,7 +25,7 @@ export const noDuplicates: Checker = (world) => {
     shown.set(`comment ${id}`, text);
   }
   for (const { repository, number, bodies } of world.gitHub.comments()) {
-    // An announcement's hidden line has its serial number, and each number may come once.
+    // An announcement's hidden line has its serial number, and each number may appear only once.
     const kinds = Map.groupBy(bodies, (it) => /%2Ffailure -->\n.*announcements=(\d+)/.exec(it)?.[1]);
     if ([...kinds.values()].every((it) => it.length <= world.shards.length)) continue;
     violations.push({

@@ -11,8 +11,8 @@ const deployed: ReadonlySet<string> = new Set(["GitRepoReady", "GitRepoRolledBac
 const failed: ReadonlySet<string> = new Set(["GitRepoFailed", "GitRepoDegraded"]);
 
 /**
- * Checks that at the quiet end each stream's last message, and the status of Fleet's commit, show the true state. targets.ts
- * covers worlds with targets.
+ * Checks that once the world has settled, each stream's last message and the status of Fleet's commit show the true state.
+ * targets.ts covers worlds with targets.
  */
 export const nothingLost: Checker = (world) => {
   if (world.isDivided) return [];
@@ -40,7 +40,7 @@ export function streamLoss(
   const told = toldStreams(world.ledger.of("hook")).get(stream);
   const own = told?.findLast((it) => it.uid === uid);
   if (own === undefined && isFirstSight(world, state, { by, destination, gitRepo: gitRepo.name })) return [];
-  // A recreated GitRepo continues the former one's stream, so its state may have been reported already.
+  // A recreated GitRepo continues the previous one's stream, so its state may have been reported already.
   const last = own ?? told?.at(-1);
   // Repository dispatches report outcomes, but not a later degradation.
   const isOutcome = destination === "workflows" && last !== undefined && deployed.has(last.type);
@@ -52,7 +52,7 @@ export function streamLoss(
 
 const stateOfWhole = { ready: "success", failed: "failure" } as const;
 
-/** The states that Fleet's commit may show by app. It needs none if it changes no app. */
+/** The states that a status by app may show on Fleet's commit. The commit needs no status if it changes no app. */
 function statesByApp(world: ObservedWorld, state: FinalState): readonly string[] {
   const [{ name, repository }, { commit, phase }] = [state.gitRepo, state];
   const apps = appsOf(repository, commit);
@@ -71,7 +71,7 @@ function statusLoss(world: ObservedWorld, state: FinalState & { by: ObservedNoti
   const onCommit = statuses.filter(({ sha, state }) => sha === commit && (names.length === 1 || state !== "error"));
   const expected = world.isByApp && marks.destination === "status" ? statesByApp(world, state) : [stateOfWhole[phase]];
   const shown = onCommit.find((it) => expected.includes(it.state)) ?? onCommit.at(-1);
-  // A recreated GitRepo has a new first sight.
+  // A recreated GitRepo has a new first observation.
   const isUntold = statuses.length === 0 || (shown === undefined && (world.isDisturbed || by.isChanged));
   const stream = { by: by.name, destination: marks.destination, gitRepo: gitRepo.name };
   if (isUntold && isFirstSight(world, state, stream)) return [];

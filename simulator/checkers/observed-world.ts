@@ -48,9 +48,9 @@ export interface ObservedWorld {
   readonly team: ObservedNotification | null;
   /** True if a GitRepo or `notification` was created, deleted or suspended after the start. */
   readonly isDisturbed: boolean;
-  /** How often Fleet asks for a branch's head. */
+  /** How often Fleet polls a branch's head. */
   readonly pollingIntervalMs: number;
-  /** How far clocks of processes may be from the world's. */
+  /** The maximum difference between a process's clock and the world's clock. */
   readonly skewMs: number;
   /** The maximum age of the data behind a message. */
   readonly staleMaxMs: number;

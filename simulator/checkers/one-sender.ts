@@ -15,7 +15,8 @@ export interface Holding {
 }
 
 /**
- * A tolerance: a new holder may send before the Lease's watch shows it, and the former holder's last request may be logged late.
+ * A tolerance: a new holder may send before the Lease's watch shows it, and the previous holder's last request may be logged
+ * late.
  */
 const noticeMs = 500;
 

@@ -8,11 +8,11 @@ import type { Checker, Violation } from "./violation.ts";
 
 /**
  * Checks the order of each stream:
- * - A message's commit equals or descends from the previous one, unless the message says rolled back, diverged or unknown.
- * - Repetitions count too: a late retry must not take the receiver back.
+ * - A message's commit equals or descends from the previous one, unless its relation is rolled back, diverged or unknown.
+ * - Repetitions count too: a late retry must not move the receiver back.
  * - The relation that a message claims is true in git.
- * - A return to a diverged commit that was reported as deployed is a rollback. Going forward again is none.
- * - "unknown" is allowed only if GitHub refused the question or gave no answer for `maxHold`.
+ * - A return to a diverged commit that was reported as deployed is a rollback. Going forward again is not.
+ * - "unknown" is allowed only if GitHub rejected the query or did not respond for `maxHold`.
  */
 export const order: Checker = (world) => {
   const hooks = world.ledger.of("hook");
@@ -57,7 +57,7 @@ function hidesReturn(world: ObservedWorld, told: readonly ToldEvent[], event: To
   );
 }
 
-/** True if each of two commits is called a rollback from the other. */
+/** True if each of two commits is reported as a rollback from the other. */
 function turnsRound(before: ToldEvent, event: ToldEvent): boolean {
   return newerOf(before) === event.at && newerOf(event) === before.at;
 }
@@ -77,8 +77,8 @@ function isSo(world: ObservedWorld, event: ToldEvent): boolean {
 }
 
 /**
- * The relation is decided when the message is made (by the product's clock), or later if a former holder's late write comes
- * before it.
+ * The relation is decided when the message is created (by the product's clock), or later if a previous Lease holder's late write
+ * comes before it.
  */
 function wasUnknowable({ questions, notification, team, skewMs }: ObservedWorld, event: ToldEvent): boolean {
   const { timestampMs, hook, repository } = event;

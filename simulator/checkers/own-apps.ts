@@ -20,7 +20,7 @@ export function appsOf(repository: RepositoryTruth, sha: string): readonly strin
   return appsBetween(parents[0] === undefined ? new Map() : repository.commit(parents[0]).tree, tree);
 }
 
-/** True if `later` lacks an app that `sha` added or changed. That part of the change may never have run. */
+/** True if an app that `sha` added or changed is missing from `later`. That part of the change may never have run. */
 export function hasLostApp(repository: RepositoryTruth, sha: string, later: string): boolean {
   return appsOf(repository, sha).some((it) => repository.commit(sha).tree.has(it) && !repository.commit(later).tree.has(it));
 }

@@ -1,13 +1,13 @@
 /** A request with its time, or the last state of something that is stored or shown. */
 export interface Output {
-  /** The namespace whose output it is. */
+  /** The namespace that produced the output. */
   readonly owner: string;
-  /** A stream's receiver, the git host, or an object. Outputs of one place keep their order. */
+  /** Where the output goes: a stream's receiver, the git host, or an object. Outputs to one location keep their order. */
   readonly place: string;
   readonly text: string;
 }
 
-/** The first difference at each place at which a namespace's outputs are not the same in two worlds. */
+/** The first difference in each location where a namespace's outputs differ between two worlds. */
 export function differencesFor(owner: string, one: readonly Output[], other: readonly Output[]): readonly string[] {
   const byPlace = (all: readonly Output[]) =>
     Map.groupBy(
@@ -22,7 +22,7 @@ export function differencesFor(owner: string, one: readonly Output[], other: rea
   });
 }
 
-/** Both texts, around their first difference. */
+/** An excerpt of both texts around their first difference. */
 function contrast(one: string, other: string): string {
   let at = 0;
   while (at < one.length && one[at] === other[at]) at += 1;

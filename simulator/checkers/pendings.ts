@@ -4,7 +4,9 @@ import { isHeldBack } from "./is-held-back.ts";
 import { marksOf } from "./marks.ts";
 import type { Checker, Violation } from "./violation.ts";
 
-/** Checks that at the quiet end only Fleet's current commit is pending, and only under the current names of its marks. */
+/**
+ * Checks that once the world has settled, only Fleet's current commit is pending, and only under the current names of its marks.
+ */
 export const pendings: Checker = (world) => {
   const notifications = world.team === null ? [world.notification] : [world.notification, world.team];
   const current = new Set(
@@ -22,7 +24,7 @@ export const pendings: Checker = (world) => {
       const form = notifications.find(({ name }) => name === by)?.forms.now(destination);
       return form !== undefined && (form.isThere || form.token < 2);
     });
-  // A replaced commit waits for as long as Fleet's rollout holds back the current commit from its target.
+  // A replaced commit stays pending for as long as Fleet's rollout delays the current commit for its target.
   const isWaiting = (context: string) => isThere(gitRepoOf(context)) && isHeldBack(world, gitRepoOf(context), targetOf(context));
   return world.gitHub.latestStatuses().flatMap(({ repository, sha, context, state, description }): Violation[] => {
     const isCurrent = current.has([repository, sha, withoutTarget(context)].join(" "));

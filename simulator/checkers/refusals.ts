@@ -2,7 +2,7 @@ import type { SimulatedWorld } from "../simulation/simulated-world.ts";
 import type { Checker } from "./violation.ts";
 
 /**
- * Checks that a request which GitHub refused permanently is not repeated before its interval is over, unless a Notification or
+ * Checks that a request which GitHub rejected permanently is not repeated before its interval is over, unless a Notification or
  * the App's installation has changed.
  */
 export const refusals: Checker<SimulatedWorld> = ({ gitHub }) =>
@@ -14,7 +14,7 @@ export const refusals: Checker<SimulatedWorld> = ({ gitHub }) =>
 
 /**
  * Checks that no Delivery reports a rejected webhook in a world whose receivers have only failed temporarily. The messages alone
- * would not show that, because a parked webhook is tried again as soon as a failing one.
+ * would not show that, because a parked webhook is retried after the same delay as a failing one.
  */
 export const falseRejections: Checker<SimulatedWorld> = ({ access, ledger }) => {
   if (access.hasParked) return [];

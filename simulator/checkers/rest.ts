@@ -7,7 +7,7 @@ import type { Checker, Violation } from "./violation.ts";
  */
 const turnsMax = 4_000;
 
-/** Checks that there is no busy loop: time passes between two turns unless something happens. */
+/** Checks that there is no busy loop: time passes between two steps unless something happens. */
 export const rest: Checker<SimulatedWorld> = ({ restlessMs: ms, steps }) => {
   if (ms !== Infinity) return [{ promise: "rest", ms, text: "the engine goes on turning though nothing happens" }];
   return [...steps].flatMap(([fromMs, count]): Violation[] =>

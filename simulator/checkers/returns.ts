@@ -12,7 +12,7 @@ export interface Step {
 /** After this time plus a polling interval, Fleet has left a commit that is no longer wanted. */
 const leftLateMs = 30_000;
 
-/** True if git does not order the two commits, and the clusters had run `to` by the time that they were done with `from`. */
+/** True if the two commits have diverged, and the clusters had already run `to` by the time that they left `from`. */
 export function isReturn(world: ObservedWorld, { gitRepo, from, to }: Step, ms: number): boolean {
   const repository = repositoryWith(world.find(gitRepo), to);
   if (repository.relation(from, to) !== "diverged") return false;
@@ -28,11 +28,11 @@ export function isReturn(world: ObservedWorld, { gitRepo, from, to }: Step, ms: 
   );
 }
 
-/** A return that leaves no doubt: `to` was wanted, then a diverged commit for the first time, then `to` again. */
+/** An unambiguous return: `to` was wanted, then a diverged commit for the first time, then `to` again. */
 export interface PlainReturn extends Step {
-  /** The span in which `to` was wanted before. */
+  /** The earlier interval in which `to` was wanted. */
   readonly before: { readonly fromMs: number; readonly toMs: number };
-  /** The span in which it was wanted again. */
+  /** The interval in which it was wanted again. */
   readonly again: { readonly fromMs: number; readonly toMs: number };
 }
 

@@ -4,7 +4,7 @@ type Entry = {
   readonly webhook?: Readonly<Record<string, unknown>>;
 };
 
-/** A spec as it is written, with only webhooks as destinations. */
+/** A spec as the user configured it, with only webhooks as destinations. */
 export interface GuardedSpec {
   readonly destinations: readonly Entry[];
   readonly targets?: readonly { readonly name: string; readonly match?: object; readonly destinations?: readonly Entry[] }[];
@@ -26,8 +26,8 @@ interface Observed {
 }
 
 /**
- * A request has the platform's secrets only if every field that the tenant has changed is open to it. This follows "Tenant
- * overrides" in docs/reference/configuration.md, and imports nothing from the product.
+ * Checks that a request has the platform's secrets only if the tenant may override every field that it has changed. This follows
+ * "Tenant overrides" in docs/reference/configuration.md, and imports nothing from the product.
  */
 export function secretsGuarded({ platform, override, hasGrant, uses }: Observed): readonly string[] {
   const leaks = uses.flatMap((use) =>

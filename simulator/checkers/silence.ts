@@ -17,15 +17,17 @@ interface Told {
   readonly isWritten: (form: DestinationForm) => boolean;
 }
 
-/** The marks that close what a deleted GitRepo left: a commit that ran but was still pending, and its active deployment. */
+/**
+ * The marks that finalize what a deleted GitRepo left open: a commit that ran but was still pending, and its active deployment.
+ */
 const closings = new Set(["Deployed before the GitRepo was deleted", "No longer deployed"]);
 
 /**
  * Checks that no message about a GitRepo is started while it is muted, or while the Notification is suspended, deleted or does
- * not select it. The same applies to a removed destination, a former context and a former URL. Exceptions:
- * - Statuses may say that reporting has stopped, and requests in flight may arrive.
+ * not select it. The same applies to a removed destination, a previous context and a previous URL. Exceptions:
+ * - Statuses may state that reporting has stopped, and requests in flight may arrive.
  * - The remaining messages of a deleted GitRepo are sent. A changed selector cannot be matched against it, and a new process
- *   cannot know that it was muted.
+ *   cannot detect that it was muted.
  */
 export const silence: Checker<SimulatedWorld> = ({ notifications, ledger, gitRepos, staleMaxMs }) => {
   const told: readonly Told[] = [
@@ -53,7 +55,7 @@ export const silence: Checker<SimulatedWorld> = ({ notifications, ledger, gitRep
     const goneMs = absences.find((it) => it.fromMs <= ms && ms <= it.toMs + staleMaxMs)?.fromMs ?? Infinity;
     const isSilent = notification
       .silencesOf(gitRepo)
-      // The product learns of a GitRepo's annotation through its watch, which may lag.
+      // The product receives a GitRepo's annotation through its watch, which may lag.
       .filter(({ why, fromMs, toMs }) => fromMs + (why === "muted" ? staleMaxMs : 0) < sinceMs && ms < toMs)
       .some(({ why, fromMs }) => why === "off" || (why === "muted" ? goneMs === Infinity : goneMs > fromMs));
     // Once a GitRepo is being deleted, changes to the destination no longer apply to it.

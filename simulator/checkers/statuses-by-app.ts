@@ -9,8 +9,8 @@ import type { Checker, Violation } from "./violation.ts";
 
 /**
  * Checks that each commit which changed an app has a status once a later commit runs, even if Fleet skipped it. That status is a
- * success if the commit is sound and all of it runs. Commits from before first sight are left out, and so are worlds in which
- * first sight may have come again.
+ * success if the commit is not broken and all of it runs. Skips commits from before the first observation, and worlds that may
+ * have had a new first observation.
  */
 export const statusesByApp: Checker = (world) => {
   const wasRewritten = world.notification.forms.ever("status").length > 1;

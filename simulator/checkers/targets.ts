@@ -10,7 +10,7 @@ export const targets: Checker<SimulatedWorld> = (world) => {
   // Bundles left in another shard belong to no target's cluster, so their GitRepo is reported without a target.
   if (!isDivided || world.shards.length > 1) return [];
   const told = ["chat", "log"].filter((it) => notification.forms.now(it).isThere);
-  // A target that is held back has no outcome to report. truth.ts checks that it gets no success.
+  // A target whose rollout is delayed has no outcome to report. truth.ts checks that it gets no success.
   return finalStatesOfTargets(world)
     .filter(({ gitRepo, target }) => !isHeldBack(world, gitRepo.name, target))
     .flatMap((state) => told.flatMap((destination) => streamLoss(world, state, { by: notification.name, destination })));

@@ -9,8 +9,8 @@ interface Compared {
 }
 
 /**
- * A namespace sends and stores the same, at the same times, with and without a second tenant. What is stored includes why a report
- * is stuck, which the Notification's condition shows.
+ * Checks that a namespace sends and stores the same data, at the same times, with and without a second tenant. The stored data
+ * includes the reason why a report is stuck, which the Notification's condition shows.
  */
 export function tenantsApart({ without, beside, endMs }: Compared): readonly Violation[] {
   const reportsOf = (ledger: Ledger) => ledger.entries.filter((it) => it.kind !== "told" && it.ms < endMs);

@@ -9,11 +9,11 @@ export interface ToldEvent {
   readonly type: string;
   readonly timestampMs: number;
   readonly gitRepo: string;
-  /** "" for the clusters that no target claims. */
+  /** "" for the clusters that no target matches. */
   readonly target: string;
   readonly uid: string;
   readonly repository: string;
-  /** The commit at which the receiver is now: after a rollback the older one. */
+  /** The receiver's current commit. After a rollback, this is the older commit. */
   readonly at: string;
   readonly commit: string;
   readonly previousCommit: string;
@@ -79,7 +79,7 @@ function readEvent(hook: Hook): ToldEvent {
 
 const notOfRollouts: ReadonlySet<string> = new Set([receivers.news, receivers.clusters]);
 
-/** True if the destination had `order: every` at some moment between the start of the send and its arrival. */
+/** True if the destination had `order: every` at some point between the start of the send and its arrival. */
 export function isOfEvery(world: ObservedWorld, hook: Hook): boolean {
   return ordersOf(world, hook, hook.sinceMs).includes("every");
 }
@@ -90,7 +90,7 @@ export function ordersOf(world: ObservedWorld, { receiver, stream, ms }: Hook, s
   return formsOf(world, stream, [sinceMs, ms]).map((it) => it.order ?? atFirst);
 }
 
-/** The settings of a stream's destination during the span. */
+/** The settings of a stream's destination during the interval. */
 export function formsOf(
   { notification, team }: ObservedWorld,
   stream: string,
@@ -110,7 +110,7 @@ export function whoseStream(stream: string): { by: string; destination: string; 
 
 /**
  * The events that each stream's receiver accepted, in order of arrival, including repetitions. An event that arrives after its
- * sender gave up is dropped unless its sequence is greater than the last one, as docs/guarantees.md asks of receivers.
+ * sender gave up is dropped unless its sequence is greater than the last one, as docs/guarantees.md requires of receivers.
  */
 export function toldStreams(hooks: readonly Hook[]): ReadonlyMap<string, readonly ToldEvent[]> {
   const streams = new Map<string, ToldEvent[]>();

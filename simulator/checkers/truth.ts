@@ -43,12 +43,12 @@ function statusLie(world: ObservedWorld, status: Status): Violation[] {
   return [{ promise: "truth", ms: status.ms, text }];
 }
 
-/** The longest time of any world in which a deployed app may be ill before its commit turns red. */
+/** The longest time, in any world, for which a deployed app may be unhealthy before its commit turns red. */
 const graceMaxMs = 120_000;
 
 /**
- * A success by app says that the commit's own apps ran well, as they are in that commit or in a later one that has its lines. Once
- * Fleet was meant to run another commit, the success may tell of an earlier time.
+ * A success by app claims that the commit's own apps were healthy, as they are in that commit or in a later one that has its
+ * lines. Once Fleet was meant to run another commit, the success may refer to an earlier time.
  */
 function isTrueOfOwnApps(world: ObservedWorld, status: Status, leftOut: number): boolean {
   const { context, description, sinceMs, ms } = status;
@@ -70,12 +70,12 @@ function isTrueOfOwnApps(world: ObservedWorld, status: Status, leftOut: number):
   });
 }
 
-/** Drift is no success, but it claims that the commit once ran unchanged. */
+/** A drift report is not a success, but it claims that the commit once ran unmodified. */
 function saysDrift({ description }: Status): boolean {
   return /(?:^C|, then c|(?:was|were) c)hanged outside git /.test(description);
 }
 
-/** How many clusters a success leaves out by its own count: 1 for "9/10 clusters". Infinity if it has no count. */
+/** How many clusters a success excludes according to its own count: 1 for "9/10 clusters". Infinity if it has no count. */
 function leftOutBy(text: string): number {
   const [, ready, total] = /(\d+)\/(\d+) clusters/.exec(text) ?? [];
   return total === undefined ? Infinity : Number(total) - Number(ready);
@@ -87,7 +87,7 @@ interface Claim {
   readonly span: readonly [fromMs: number, toMs: number];
 }
 
-/** The commits and the time span that a success is about. A "Deployed before" status may refer to any earlier time. */
+/** The commits and the interval that a success is about. A "Deployed before" status may refer to any earlier time. */
 export function claimOf(world: ObservedWorld, repository: RepositoryTruth, status: Status): Claim {
   const { sha, description, sinceMs, ms } = status;
   if (description.startsWith("Deployed before "))
@@ -95,7 +95,10 @@ export function claimOf(world: ObservedWorld, repository: RepositoryTruth, statu
   return { commits: commitsMeant(repository, status), span: [saysDrift(status) ? -Infinity : sinceMs - world.unseenMs, ms] };
 }
 
-/** The later commit that the status names; or, on a pull request's head, all that contain it; or else the commit itself. */
+/**
+ * The later commit that the status names. Otherwise, on a pull request's head, all commits that contain it, or else the commit
+ * itself.
+ */
 function commitsMeant(repository: RepositoryTruth, { sha, description }: Status): readonly TrueCommit[] {
   const commits = [...repository.commits.values()];
   const named = /^Deployed with (\w+)/.exec(description)?.[1];
@@ -104,7 +107,7 @@ function commitsMeant(repository: RepositoryTruth, { sha, description }: Status)
   return commits.filter((it) => (isHead ? it.contains.has(sha) : it.sha === sha));
 }
 
-/** True if every cluster ran the commit at some moment of the span, or just before the GitRepo was deleted. */
+/** True if every cluster ran the commit at some point in the interval, or just before the GitRepo was deleted. */
 export function held(
   world: ObservedWorld,
   {

@@ -1,12 +1,12 @@
 import type { ObservedWorld } from "./observed-world.ts";
 
-/** A promise that was not kept. */
+/** A violation of one of the product's guarantees. */
 export interface Violation {
   readonly promise: string;
-  /** When, milliseconds since the epoch. */
+  /** When it happened, in milliseconds since the epoch. */
   readonly ms: number;
   readonly text: string;
 }
 
-/** Checks one promise in a world that has reached its quiet end. */
+/** Checks one guarantee in a world that has ended and settled. */
 export type Checker<World extends ObservedWorld = ObservedWorld> = (world: World) => readonly Violation[];

@@ -61,7 +61,7 @@ function misplaced(world: ObservedWorld, { stream, taken }: { stream: string; ta
     const violation = (text: string) => violations.push({ promise: "webhook identity", ms, text: `${stream}: ${text}` });
     if (known !== undefined && known.id !== id && !isRewritten(world, known, hook)) violation(`two ids at ${sequence}`);
     const isGap = !hasBegun && sequence > last + 1 && isOfEvery(world, hook) && !maySkip(world, taken[index - 1], hook);
-    // After a takeover, a shard may forget a bundle's stream and find it again in the former shard's Delivery
+    // After a takeover, a shard may drop a bundle's stream and find it again in the previous shard's Delivery
     // (docs/reference/guarantees-in-detail.md).
     const isFoundAgain = world.shards.length > 1 && stream.includes("::");
     if (isGap || (sequence < last && !isFoundAgain)) violation(`${sequence} came after ${last}`);

@@ -11,7 +11,7 @@ const savesMax = 20;
 
 /**
  * The writes of a mark or comment allowed beyond one per event in the world. They cover the start, progress, a failure on one
- * cluster and on all, a silent cluster that becomes offline, and the redeployment at the end of a world.
+ * cluster and on all, a cluster that misses check-ins and becomes offline, and the redeployment at the end of a world.
  */
 const marksMax = 7;
 

@@ -14,9 +14,9 @@ export interface ForwardProxy {
 }
 
 export interface ForwardProxyOptions {
-  /** The status of the proxy's answer, 200 by default. With any other status it opens no tunnel. */
+  /** The status of the proxy's response, 200 by default. With any other status it opens no tunnel. */
   readonly status?: number;
-  /** Data that the proxy sends right after its answer, before any data from the target. */
+  /** Data that the proxy sends right after its response, before any data from the target. */
   readonly head?: string;
   /** The only targets that it connects to, such as "hooks.example:443". Any other gets 403. By default it allows all. */
   readonly allowed?: readonly string[];

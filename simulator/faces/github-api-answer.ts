@@ -28,7 +28,7 @@ export interface ApiSurroundings {
   readonly world: GitHubWorld;
   /** null disables validation against GitHub's OpenAPI. */
   readonly schema: GitHubSchema | null;
-  /** The same for GitHub's GraphQL schema, which is read when the first query comes. */
+  /** The same for GitHub's GraphQL schema, which is loaded on the first query. */
   readonly graphqlSchema: () => Promise<GitHubGraphqlSchema | null>;
 }
 
@@ -149,8 +149,8 @@ async function perform(surroundings: ApiSurroundings, asked: Asked): Promise<Ope
 }
 
 /**
- * Finds the repository, and rewrites the path to `/repos/{owner}/{name}/…` with its current name. A former name is redirected to
- * the permanent URL with the repository's id: 301 for GET, 307 for other methods.
+ * Finds the repository, and rewrites the path to `/repos/{owner}/{name}/…` with its current name. A previous name is redirected
+ * to the permanent URL with the repository's id: 301 for GET, 307 for other methods.
  */
 function locate(world: GitHubWorld, request: ApiRequest): { path: string; repository: GitHubRepository | "unknown" | null } {
   const byName = /^\/repos\/([^/]+)\/([^/]+)(\/.*)?$/.exec(request.path);

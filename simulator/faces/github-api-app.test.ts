@@ -27,7 +27,7 @@ async function statusOf(request: Promise<unknown>): Promise<number> {
 }
 
 describe("the App", () => {
-  test("finds itself and its installations", async () => {
+  test("can read itself and its installations", async () => {
     const { world } = github;
     expect((await appOctokit().rest.apps.getAuthenticated()).data).toMatchObject({ slug: "signalman", installations_count: 0 });
     expect(await statusOf(appOctokit().rest.apps.getRepoInstallation(shopParameters))).toBe(404);
@@ -41,7 +41,7 @@ describe("the App", () => {
     });
   });
 
-  test("writes as its bot, and the comment says which App it is", async () => {
+  test("writes as its bot, and the comment identifies the App", async () => {
     const { world, shop, first } = github;
     const octokit = appOctokit(world.install("acme/shop").id);
     const { number } = await shop.openPullRequest({ title: "One" }, { one: "1" });
@@ -54,7 +54,7 @@ describe("the App", () => {
     expect(world.statuses("acme/shop", first)[0]?.creator.login).toBe("signalman[bot]");
   });
 
-  test("a key that is not the App's is 401", async () => {
+  test("a key that is not the App's gets 401", async () => {
     const { app } = github.world.installations;
     const other = await gitHubUnderTest();
     const { privateKey } = other.world.installations;
@@ -71,7 +71,7 @@ describe("the App", () => {
 });
 
 describe("installations", () => {
-  test("a repository is 404 until the App is installed on it", async () => {
+  test("a repository returns 404 until the App is installed on it", async () => {
     const { world, first } = github;
     await world.createRepository("acme/other");
     const { id } = world.install("acme/other");
@@ -108,7 +108,7 @@ describe("installations", () => {
     expect(await statusOf(appOctokit().rest.apps.getRepoInstallation(shopParameters))).toBe(404);
   });
 
-  test("a permission that was not granted is 403 in GitHub's words", async () => {
+  test("a permission that was not granted gives 403 with GitHub's message", async () => {
     const { world, first } = github;
     const { id } = world.install("acme/shop", { metadata: "read", contents: "read", statuses: "read" });
     const write = appOctokit(id).rest.repos.createCommitStatus({ ...shopParameters, sha: first, state: "success" });

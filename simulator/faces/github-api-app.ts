@@ -38,7 +38,7 @@ export function convertManifest(request: OperationRequest): OperationAnswer {
   });
 }
 
-/** The simulated GitHub keeps no log of its webhooks. An App that has run for a minute asks for it. */
+/** The simulated GitHub keeps no log of its webhook deliveries. An App that has run for a minute requests this list. */
 export function listHookDeliveries(request: OperationRequest): OperationAnswer {
   requireApp(request);
   return ok([]);

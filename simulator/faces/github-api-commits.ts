@@ -76,7 +76,7 @@ export function getCombinedStatus(request: OperationRequest): OperationAnswer {
 /** A commit's files come in pages of 300, up to 3,000 (github-facts §1.6). The size of the largest patch is assumed. */
 const commitFiles = { perPage: 300, listedMax: 3_000, patchBytesMax: 2 ** 20 };
 
-/** The commit with its files; its SHA alone with `Accept: application/vnd.github.sha`. */
+/** Returns the commit with its files, or only its SHA with `Accept: application/vnd.github.sha`. */
 export async function getCommit(request: OperationRequest): Promise<OperationAnswer> {
   const repository = repositoryOf(request);
   const sha = commitOf(request, parameter(request, "ref"));

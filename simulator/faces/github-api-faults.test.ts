@@ -90,7 +90,7 @@ describe("faults", () => {
     await postStatus();
   });
 
-  test("a compare may say that the diff takes too long", async () => {
+  test("a compare can fail because the diff takes too long", async () => {
     github.world.fault({ kind: "compareTooLong", match: { path: /\/compare\// } });
     const compare = github
       .octokit()
@@ -113,7 +113,7 @@ describe("faults", () => {
     expect((await gone).response).toBeUndefined();
   });
 
-  test("a hanging GitHub never answers and does nothing", async () => {
+  test("a hanging GitHub never responds, and the request has no effect", async () => {
     github.world.fault({ kind: "hang" });
     const leaving = new AbortController();
     const asked = refusal(github.octokit().rest.repos.get({ ...shopParameters, request: { signal: leaving.signal } }));
@@ -125,7 +125,7 @@ describe("faults", () => {
 });
 
 describe("outages", () => {
-  test("refused: nothing listens, open connections are cut, and the address is the same when it is back", async () => {
+  test("refused: the port is closed, open connections are cut, and the address is the same after recovery", async () => {
     await postStatus();
     github.world.setOutage("refused");
     await expect(fetch(github.url)).rejects.toMatchObject({ cause: { code: "ECONNREFUSED" } });
@@ -133,13 +133,13 @@ describe("outages", () => {
     expect((await postStatus()).status).toBe(201);
   });
 
-  test("503: a page, not JSON, and no effect", async () => {
+  test("503: the response is an HTML page, not JSON, and the request has no effect", async () => {
     github.world.setOutage("503");
     const { status, response } = await refusal(postStatus());
     expect([status, shown(), response?.headers["content-type"]]).toEqual([503, 0, "text/html; charset=utf-8"]);
   });
 
-  test("closing the API during a refused outage leaves its port free", async () => {
+  test("closing the API while it refuses connections leaves its port free", async () => {
     const api = await startGitHubApi(github.world, { validate: false });
     github.world.setOutage("refused");
     await api.close();

@@ -58,7 +58,7 @@ export function numberParameter(request: OperationRequest, name: string): number
   return Number(value);
 }
 
-/** The commit that the request names by branch, SHA or abbreviation, as far as the API knows it. */
+/** The commit that the request names by branch, SHA or abbreviation, if it is already visible in the API. */
 export function commitOf(request: OperationRequest, reference: string): string {
   const repository = repositoryOf(request);
   if (repository.history.branches().size === 0) throw new GitHubError(409, "Git Repository is empty.");

@@ -4,7 +4,7 @@ export interface NeededPermission {
   readonly level: "read" | "write";
 }
 
-/** One operation of GitHub's REST API: its path as the OpenAPI has it, and its page below https://docs.github.com/rest. */
+/** One operation of GitHub's REST API: its path in the OpenAPI description, and its page below https://docs.github.com/rest. */
 export interface GitHubOperation {
   readonly method: "GET" | "POST" | "PATCH";
   readonly path: string;

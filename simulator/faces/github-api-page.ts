@@ -1,6 +1,6 @@
 import type { OperationRequest } from "./github-api-operation.ts";
 
-/** GitHub's pages: 30 entries unless `per_page` says otherwise, 100 at most (github-facts §1.4). */
+/** GitHub's page size: 30 entries unless `per_page` is set, and 100 at most (github-facts §1.4). */
 const perPageDefault = 30;
 const perPageMax = 100;
 

@@ -44,7 +44,7 @@ describe("commit statuses", () => {
     expect(combined.data).toMatchObject({ state: "success", total_count: 1, sha: first });
   });
 
-  test("an unknown SHA is 422 in GitHub's words and shape", async () => {
+  test("an unknown SHA gives 422 with GitHub's message and error format", async () => {
     const sha = "0".repeat(40);
     const { status, response } = await refusal(
       octokit.rest.repos.createCommitStatus({ ...shopParameters, sha, state: "success" }),
@@ -78,7 +78,7 @@ describe("compare", () => {
   const compare = (base: string, head: string, more: { per_page?: number; page?: number } = {}) =>
     octokit.rest.repos.compareCommitsWithBasehead({ ...shopParameters, basehead: `${base}...${head}`, ...more });
 
-  test("says ahead, behind, identical and diverged, with counts and the merge base", async () => {
+  test("reports ahead, behind, identical and diverged, with counts and the merge base", async () => {
     const { first } = github;
     expect((await compare(first, "long")).data).toMatchObject({ status: "ahead", ahead_by: 5, behind_by: 0, total_commits: 5 });
     expect((await compare("long", first)).data).toMatchObject({ status: "behind", ahead_by: 0, behind_by: 5, commits: [] });
@@ -91,7 +91,7 @@ describe("compare", () => {
     });
   });
 
-  test("lists commits with their parents, oldest first, in pages when asked for", async () => {
+  test("lists commits with their parents, oldest first, in pages if requested", async () => {
     const all = await compare(github.first, "long");
     expect(all.data.commits.map(({ sha }) => sha)).toEqual(commits.slice(1));
     expect(all.data.commits[0]?.parents[0]?.sha).toBe(github.first);
@@ -110,7 +110,7 @@ describe("compare", () => {
 });
 
 describe("commits and branches", () => {
-  test("a branch's head as a commit, and as its SHA alone", async () => {
+  test("returns a branch's head as a commit, or only its SHA", async () => {
     await github.shop.git.createBranch("feature/x", github.first);
     const commit = await octokit.rest.repos.getCommit({ ...shopParameters, ref: "feature/x" });
     expect(commit.data).toMatchObject({ sha: github.first, commit: { message: "Begin" }, parents: [] });
@@ -129,7 +129,7 @@ describe("commits and branches", () => {
     expect([status, response.data.message]).toEqual([409, "Git Repository is empty."]);
   });
 
-  test("a commit that the API does not know yet is not shown, and its branch still points at the one before", async () => {
+  test("a commit that is not yet visible in the API is not found, and its branch points to the previous commit", async () => {
     const { shop, first } = github;
     const late = await shop.git.commit({ late: "1" }, { branch: "late", parents: [first] });
     shop.hideCommit(late);
@@ -196,7 +196,7 @@ describe("pull requests and their comments", () => {
 });
 
 describe("renamed repositories", () => {
-  test("GET is redirected with 301 and a write with 307, to the address by id", async () => {
+  test("GET is redirected with 301 and a write with 307, to the URL with the repository's id", async () => {
     const { world, url } = github;
     const old = await world.createRepository("acme/old");
     const sha = await old.git.commit({ file: "1" });
@@ -229,7 +229,7 @@ describe("behaviour common to all requests", () => {
     expect(Number(headers["x-ratelimit-reset"]) * 1000).toBeGreaterThan(github.world.now());
   });
 
-  test("a GHES is under /api/v3, says its version, and has no limits", async () => {
+  test("a GHES is under /api/v3, reports its version, and has no rate limits", async () => {
     const enterprise = github.octokit();
     const { headers, data } = await enterprise.request(`GET ${github.url}/api/v3/repos/acme/shop`);
     expect(headers["x-github-enterprise-version"]).toBe("3.19.0");
@@ -243,7 +243,7 @@ describe("behaviour common to all requests", () => {
     expect([status, response.data.message]).toEqual([401, "Bad credentials"]);
   });
 
-  test("every request is recorded, with who sent it and what was answered", async () => {
+  test("every request is recorded with its sender and its response", async () => {
     const { world, first } = github;
     await octokit.rest.repos.createCommitStatus({ ...shopParameters, sha: first, state: "error", context: "recorded" });
     expect(world.requests.at(-1)).toEqual({

@@ -23,7 +23,7 @@ async function send(method: string, path: string, body?: unknown): Promise<{ sta
 }
 
 describe("a request that GitHub's OpenAPI does not allow", () => {
-  test("is answered with 422 and counted: an unknown state, a missing body, an invalid number", async () => {
+  test("gets 422 and is counted: an unknown state, a missing body, an invalid number", async () => {
     const statuses = `/repos/acme/shop/statuses/${github.first}`;
     const wrong = await send("POST", statuses, { state: "done" });
     expect(wrong.status).toBe(422);
@@ -41,7 +41,7 @@ describe("a request that GitHub's OpenAPI does not allow", () => {
     expect(github.world.violations).toHaveLength(2);
   });
 
-  test("is answered with 400 if the body is not a JSON object", async () => {
+  test("gets 400 if the body is not a JSON object", async () => {
     expect(await send("POST", `/repos/acme/shop/statuses/${github.first}`, "{")).toEqual({
       status: 400,
       message: "Problems parsing JSON",
@@ -49,7 +49,7 @@ describe("a request that GitHub's OpenAPI does not allow", () => {
     expect((await send("POST", "/graphql", "[]")).status).toBe(400);
   });
 
-  test("is answered with 403 if it has no User-Agent, as on GitHub", async () => {
+  test("gets 403 if it has no User-Agent, as on GitHub", async () => {
     const response = await fetch(`${github.url}/rate_limit`, { headers: { "user-agent": "" } });
     expect(response.status).toBe(403);
   });

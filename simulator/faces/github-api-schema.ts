@@ -101,7 +101,7 @@ function lookUp(document: unknown, pointer: string): unknown {
   }, document);
 }
 
-/** OpenAPI 3.0 says `nullable: true`; JSON Schema has a type for it. */
+/** OpenAPI 3.0 uses `nullable: true`, whereas JSON Schema has a null type. */
 function toJsonSchema(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(toJsonSchema);
   if (typeof value !== "object" || value === null) return value;

@@ -3,7 +3,7 @@ import { createGitHubWorld, type GitHubWorld } from "../world/github.ts";
 import type { GitHubRepository } from "../world/github-repository.ts";
 import { type GitHubApiOptions, startGitHubApi } from "./github-api.ts";
 
-/** A world with one repository, served over HTTP, a clock that a test moves, and real Octokits for it. */
+/** A world with one repository that is served over HTTP, a clock that the test advances, and real Octokit clients. */
 export interface GitHubUnderTest {
   readonly world: GitHubWorld;
   readonly shop: GitHubRepository;

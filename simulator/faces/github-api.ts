@@ -68,7 +68,7 @@ export async function startGitHubApi(
   };
 }
 
-/** A schema is loaded on first use. All servers of a process share it, because to compile it takes longer than most tests. */
+/** A schema is loaded on first use. All servers of a process share it, because compiling it takes longer than most tests. */
 function shared<Schema>(load: () => Promise<Schema>): () => Promise<Schema> {
   let loading: Promise<Schema> | null = null;
   return () => (loading ??= load());
@@ -122,7 +122,7 @@ function cut(incoming: IncomingMessage, answered: (status: number) => void): voi
   answered(0);
 }
 
-/** The answer that a fault gives in place of the normal one; null if the fault has no answer of its own. */
+/** The response that a fault sends in place of the normal one; null if the fault has none. */
 function refusalOf(
   fault: FaultKind | null,
   { request, principal, world }: { readonly request: ApiRequest; readonly principal: Principal; readonly world: GitHubWorld },
@@ -157,7 +157,7 @@ function refusalOf(
   }
 }
 
-/** GitHub's front proxy answers with an HTML page, not with JSON. */
+/** GitHub's reverse proxy responds with an HTML page, not with JSON. */
 function unicorn(status: number): ApiAnswer {
   const body = `<!DOCTYPE html><html><head><title>Unicorn! &middot; GitHub</title></head><body>${status}</body></html>\n`;
   return { status, headers: { "content-type": "text/html; charset=utf-8" }, body };

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { loadGitHubGraphqlSchema } from "./github-graphql-schema.ts";
 import { simulatedSchema } from "./github-graphql-types.ts";
 
-test("GitHub's schema refuses a query with an unknown field, a missing argument or a value of the wrong type", () => {
+test("GitHub's schema rejects a query with an unknown field, a missing argument or a value of the wrong type", () => {
   const github = loadGitHubGraphqlSchema();
   expect(github.queryProblems(`{ repository(owner: "a", name: "b") { id } }`)).toEqual([]);
   const wrong = [`{ viewer { colour } }`, `{ repository(owner: "a") { id } }`, `{ repository(owner: 1, name: "b") { id } }`];

@@ -1,6 +1,6 @@
 import { buildSchema } from "graphql";
 
-/** The simulated part of GitHub's schema. The whole is 8 MB, too much for the demo; a test compares each field with it. */
+/** The simulated part of GitHub's schema. The full schema is 8 MB, too much for the demo; a test compares each field with it. */
 export const simulatedSchema = buildSchema(`
   scalar DateTime
   scalar GitObjectID

@@ -14,7 +14,7 @@ const ask = (query: string, variables: Record<string, unknown> = {}, token = "ad
   github.octokit(token).graphql<{ repository: Record<string, unknown> }>(query, variables);
 
 describe("GraphQL", () => {
-  test("many commits and their pull requests in one request, by aliases", async () => {
+  test("aliases fetch many commits and their pull requests in one request", async () => {
     const { shop, world, first } = github;
     const shas: string[] = [];
     for (let count = 1; count <= 3; count += 1) {
@@ -82,7 +82,7 @@ describe("GraphQL", () => {
     });
   });
 
-  test("a field without its permission is FORBIDDEN, and the rest is answered", async () => {
+  test("a field without its permission is FORBIDDEN, and the other fields are returned", async () => {
     const { world, first } = github;
     const { id } = world.install("acme/shop", { metadata: "read", contents: "read" });
     const { token } = world.installations.createToken(id);
@@ -101,7 +101,7 @@ describe("GraphQL", () => {
     await expect(ask(query("(first: 101)"))).rejects.toMatchObject({ errors: [{ type: "EXCESSIVE_PAGINATION" }] });
   });
 
-  test("an invalid query is refused entirely, and counted as a violation", async () => {
+  test("an invalid query is rejected entirely, and counted as a violation", async () => {
     await expect(ask(`{ repository(owner: "acme", name: "shop") { colour } }`)).rejects.toMatchObject({
       errors: [{ message: 'Cannot query field "colour" on type "Repository".' }],
     });

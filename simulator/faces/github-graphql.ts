@@ -34,7 +34,7 @@ type GraphqlArguments = Readonly<Record<string, string | number | readonly strin
 /** An object of the response. A field that is a function is called with its arguments. */
 type GraphqlObject = Readonly<Record<string, ((given: GraphqlArguments) => unknown) | object | string | number | boolean | null>>;
 
-/** An error that GitHub reports for one field, which becomes null. Any other error in a field is a fault of the simulator. */
+/** An error that GitHub reports for one field, which becomes null. Any other error in a field is a bug in the simulator. */
 class GraphqlFieldError extends Error {
   readonly type: string;
   constructor(type: string, message: string) {
@@ -74,7 +74,7 @@ function rootObject(request: GraphqlRequest): GraphqlObject {
   return {
     repository: (given) => {
       const name = `${String(given["owner"])}/${String(given["name"])}`;
-      // Unlike REST, GraphQL follows a former name silently.
+      // Unlike REST, GraphQL resolves a previous name without a redirect.
       const repository = world.findRepository(name) ?? world.renamedRepository(name);
       if (repository === null || !sees(request, repository, { permission: "metadata", level: "read" })) {
         throw new GraphqlFieldError("NOT_FOUND", `Could not resolve to a Repository with the name '${name}'.`);
@@ -141,7 +141,7 @@ function commitObject(request: GraphqlRequest, repository: GitHubRepository, com
       const parent = repository.history.lookup(sha);
       return parent === null ? [] : [commitObject(request, repository, parent)];
     });
-  // No account here has added an address, so only the one that GitHub gives to each is linked.
+  // No simulated account has added an email address, so only GitHub's noreply address links a commit to an account.
   const login = /^\d+\+(.+)@users\.noreply\.github\.com$/.exec(commit.authorEmail)?.[1];
   const user = login === undefined ? null : accountObject(request.world.account(login), request);
   return {
@@ -231,7 +231,7 @@ function accountObject(account: GitHubAccount, { urls }: GraphqlRequest): Graphq
   };
 }
 
-/** GitHub refuses a connection without `first` or `last`, and more than 100 (github-facts §1.5). */
+/** GitHub rejects a connection without `first` or `last`, or with a size above 100 (github-facts §1.5). */
 function connection(nodes: readonly GraphqlObject[], given: GraphqlArguments): GraphqlObject {
   const count = given["first"] ?? given["last"];
   if (typeof count !== "number") {

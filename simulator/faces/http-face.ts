@@ -21,7 +21,7 @@ export interface HttpFaceOptions {
   readonly tls?: { readonly certificate: string; readonly key: string; readonly clientCa?: string };
 }
 
-/** Starts a server; `handle` may throw, which is answered with 500 and the error's text. Never logs. */
+/** Starts a server. If `handle` throws, the response is 500 with the error's text. Never logs. */
 export async function startHttpFace(
   handle: (request: IncomingMessage, response: ServerResponse) => Promise<void>,
   options: HttpFaceOptions = {},
@@ -62,7 +62,7 @@ function tlsOptions({ certificate, key, clientCa }: NonNullable<HttpFaceOptions[
   return { cert: certificate, key, ...(clientCa !== undefined && { ca: clientCa, requestCert: true, rejectUnauthorized: true }) };
 }
 
-/** The whole body as text. Throws if it is longer than `bytesMax` or the client goes away. */
+/** Reads the whole body as text. Throws if it is longer than `bytesMax` or the client disconnects. */
 export async function readBody(request: IncomingMessage, bytesMax: number): Promise<string> {
   const chunks: Buffer[] = [];
   let bytes = 0;

@@ -2,7 +2,7 @@ import type { KubernetesApiAnswer } from "./kubernetes-api-call.ts";
 import type { KubernetesApiRequest } from "./kubernetes-api-request.ts";
 import { KubernetesProblem } from "../world/kubernetes-problem.ts";
 
-/** Answered without a token, as by Kubernetes' default role for discovery. */
+/** These paths need no token, as with Kubernetes' default role for discovery. */
 const publicPaths = new Set(["/healthz", "/livez", "/readyz", "/version"]);
 
 function forbidden({ kind, name, namespace, verb, path, method }: KubernetesApiRequest): KubernetesProblem {

@@ -2,7 +2,7 @@ import type { KubernetesApiRequest } from "./kubernetes-api-request.ts";
 
 /** A fault of one request. */
 export type KubernetesApiFault =
-  /** Answered with this Status; nothing takes effect. */
+  /** The response is this Status, and nothing takes effect. */
   | { readonly kind: "status"; readonly code: number; readonly reason: string; readonly message: string }
   /** 429 as the API server's own limits send it: plain text, with `Retry-After` in seconds. */
   | { readonly kind: "tooManyRequests"; readonly retryAfterSeconds: number }
@@ -12,9 +12,9 @@ export type KubernetesApiFault =
   | { readonly kind: "latency"; readonly ms: number }
   /** The connection is cut before anything takes effect. */
   | { readonly kind: "cut" }
-  /** Takes effect, and the connection is cut before the answer. */
+  /** The request takes effect, and the connection is cut before the response. */
   | { readonly kind: "loseAnswer" }
-  /** Accepted and never answered. A watch opens and sends nothing, like a half-open connection. */
+  /** The request is accepted and gets no response. A watch opens and sends nothing, like a half-open connection. */
   | { readonly kind: "silence" }
   /** A watch sends each event with this delay. */
   | { readonly kind: "slowEvents"; readonly ms: number }

@@ -9,8 +9,8 @@ export function openapiIndex(world: KubernetesObjects): unknown {
 }
 
 /**
- * A minimal OpenAPI document without field schemas; null if there is no such group. Before it applies an object, kubectl learns
- * from it that the server checks fields (`fieldValidation`), and skips its own check.
+ * A minimal OpenAPI document without field schemas; null if there is no such group. Before kubectl applies an object, it detects
+ * from this document that the server checks fields (`fieldValidation`), and skips its own check.
  */
 export function openapiOf(world: KubernetesObjects, root: string): unknown {
   const own = world.kinds.filter((kind) => rootOf(kind) === root);

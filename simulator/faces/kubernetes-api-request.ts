@@ -6,7 +6,7 @@ export type KubernetesVerb = "get" | "list" | "watch" | "create" | "update" | "p
 /** A request as RBAC would see it. */
 export interface KubernetesApiRequest {
   readonly method: string;
-  /** With the query. */
+  /** Includes the query. */
   readonly path: string;
   readonly query: URLSearchParams;
   readonly verb: KubernetesVerb;
@@ -29,7 +29,7 @@ function verbOf(method: string, name: string, query: URLSearchParams): Kubernete
   return name === "" ? "list" : "get";
 }
 
-/** Reads method and address. `/api/v1/namespaces/x` is the Namespace x, `/api/v1/namespaces/x/secrets` are the Secrets in it. */
+/** Parses the method and URL. `/api/v1/namespaces/x` is the Namespace x, `/api/v1/namespaces/x/secrets` are the Secrets in it. */
 export function readRequest(world: KubernetesObjects, method: string, path: string): KubernetesApiRequest {
   const { pathname, searchParams: query } = new URL(path, "http://kubernetes.invalid");
   const other: KubernetesApiRequest = {

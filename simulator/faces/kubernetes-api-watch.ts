@@ -41,7 +41,7 @@ function seenThrough(change: KubernetesChange, matches: (object: KubernetesObjec
   return { type: "DELETED", object: { ...change.previous, metadata: { ...change.previous.metadata, resourceVersion } } };
 }
 
-/** One open watch: writes events until its time is over, its client is gone, or a fault ends it. */
+/** One open watch. It writes events until it times out, its client disconnects, or a fault ends it. */
 class Watch {
   readonly #input: WatchInput;
   readonly #matches: (object: KubernetesObject) => boolean;

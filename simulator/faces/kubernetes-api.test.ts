@@ -63,7 +63,7 @@ describe("KubernetesApi", () => {
     expect((await post("a")).code).toBe(201);
   });
 
-  test("a write whose answer is lost has taken effect, one that is cut has not", async () => {
+  test("a write whose response is lost takes effect, but a write that is cut does not", async () => {
     api.faults.add({ fault: { kind: "loseAnswer" }, when: ({ verb }) => verb === "create", times: 1 });
     await expect(post("lost")).rejects.toThrow();
     api.faults.add({ fault: { kind: "cut" }, when: ({ verb }) => verb === "create", times: 1 });
@@ -107,7 +107,7 @@ describe("KubernetesApi", () => {
     await Promise.all([silent.ended, speaking.ended]);
   });
 
-  test("the silence fault accepts a request and never answers", async () => {
+  test("the silence fault accepts a request and never responds", async () => {
     api.faults.add({ fault: { kind: "silence" }, times: 1 });
     const impatient = new AbortController();
     const answer = client.request("GET", path, { signal: impatient.signal });
@@ -146,7 +146,7 @@ describe("KubernetesApi", () => {
     ]);
   });
 
-  test("discovery names the kinds of the world", async () => {
+  test("discovery lists the world's resource kinds", async () => {
     expect((await client.get("/version")).body.gitVersion).toContain("simulated");
     const { body } = await client.get("/apis/signalman.dev/v1alpha1");
     expect(body.resources.map(({ name }: { name: string }) => name)).toEqual([

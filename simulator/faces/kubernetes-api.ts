@@ -27,7 +27,7 @@ export interface KubernetesApiOptions {
   readonly bookmarkMs?: number;
 }
 
-/** One request that came in, for budgets and assertions. */
+/** One received request, for budgets and assertions. */
 export interface RecordedRequest extends Omit<KubernetesApiRequest, "query" | "kind"> {
   /** "" if the path is not a resource. */
   readonly plural: string;
@@ -46,14 +46,14 @@ export interface KubernetesApi extends HttpFace {
   /** The latest requests, oldest first. */
   readonly requests: readonly RecordedRequest[];
   readonly faults: KubernetesApiFaults;
-  /** Calls `listener` when a request is answered or a watch opens, until the returned function is called. */
+  /** Calls `listener` when a response is sent or a watch opens, until the returned function is called. */
   onRequest(listener: (request: RecordedRequest) => void): () => void;
 }
 
 /** The API server sends bookmarks about once a minute. */
 const bookmarkMsDefault = 60_000;
 const requestsMax = 20_000;
-/** As the API server: 3 MiB. */
+/** The same limit as the API server's: 3 MiB. */
 const bodyBytesMax = 3_145_728;
 
 interface Served {

@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { reservePort } from "./reserved-port.ts";
 
 test("no port is reserved twice", async () => {
-  // Without the reservation, 500 of 10,000 ports would almost surely have a pair.
+  // Without the reservation, 500 of 10,000 ports would almost certainly include a duplicate.
   const all = await Promise.all(Array.from({ length: 500 }, () => reservePort()));
   for (const it of all) it.release();
   expect(new Set(all.map(({ port }) => port)).size).toBe(500);

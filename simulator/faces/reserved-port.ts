@@ -3,7 +3,9 @@ import { createSocket } from "node:dgram";
 import { once } from "node:events";
 import { createServer } from "node:net";
 
-/** These ports lie below those that systems give to `listen(0)` and to outgoing connections, and below Kubernetes' node ports. */
+/**
+ * These ports are below those that systems assign to `listen(0)` and to outgoing connections, and below Kubernetes' node ports.
+ */
 const [portMin, portMax] = [20_000, 30_000];
 const triesMax = 100;
 
@@ -13,8 +15,9 @@ export interface ReservedPort {
 }
 
 /**
- * A TCP port that stays free while its server starts, or while it is down. A port from `listen(0)` can go to another process in
- * that time. The UDP port of the same number is held, which tells the other callers on this machine that the port is taken.
+ * Reserves a TCP port that stays free while its server starts, or while it is down. A port from `listen(0)` can go to another
+ * process in that time. The UDP port of the same number stays bound, so that other callers on this machine detect that the port
+ * is taken.
  */
 export async function reservePort(host = "127.0.0.1"): Promise<ReservedPort> {
   for (let tries = 1; ; tries += 1) {

@@ -21,7 +21,7 @@ const post = (signal?: AbortSignal) =>
   });
 
 describe("a receiver", () => {
-  test("records every request as it was, and what it answered", async () => {
+  test("records every request unchanged, together with its response", async () => {
     const seen: number[] = [];
     world.onRequest(({ status }) => seen.push(status));
     expect((await post()).status).toBe(204);
@@ -42,12 +42,12 @@ describe("a receiver", () => {
     expect(world.accepted()).toEqual([]);
   });
 
-  test("behaves differently for the next requests, then as before", async () => {
+  test("can change its behaviour for the next requests only", async () => {
     world.behaveNext({ kind: "status", status: 500 }, { kind: "slow", latencyMs: 1 });
     expect([(await post()).status, (await post()).status, (await post()).status]).toEqual([500, 204, 204]);
   });
 
-  test("down: connections are refused, and the address is the same when it is back", async () => {
+  test("down: connections are refused, and the address is the same after recovery", async () => {
     world.behave({ kind: "refuse" });
     await expect(post()).rejects.toMatchObject({ cause: { code: "ECONNREFUSED" } });
     world.behave({ kind: "ok" });
@@ -72,7 +72,7 @@ describe("a receiver", () => {
     expect(world.requests.map(({ status }) => status)).toEqual([0, 200]);
   });
 
-  test("hanging: it reads and never answers", async () => {
+  test("hanging: it reads the request and never responds", async () => {
     world.behave({ kind: "hang" });
     const leaving = new AbortController();
     const asked = post(leaving.signal);

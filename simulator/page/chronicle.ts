@@ -11,7 +11,7 @@ export interface Said {
   readonly commit: string;
   readonly atMs: number;
   readonly held: number;
-  /** Whether the clusters bore a success out at that moment. */
+  /** Whether the clusters' true state confirmed a success at that time. */
   readonly isBorneOut: boolean;
 }
 
@@ -42,7 +42,7 @@ const keptMax = 200;
  * - the reports of a naive reader, who assumes "`Ready` is True, so `status.commit` is deployed";
  * - Signalman's reports;
  * - how many clusters ran the commit at the time of each report;
- * - the commits that had no outcome yet when Fleet went on to another;
+ * - the commits that had no outcome yet when Fleet picked up another;
  * - the messages that were pending at a crash.
  */
 export class Chronicle {

@@ -58,7 +58,7 @@ function workingBefore(world: DemoWorld, sha: string): string | undefined {
   return parent !== undefined && world.isBroken(parent) ? workingBefore(world, parent) : parent;
 }
 
-/** The change that gives the branch the files of its newest working commit, whichever step or button has broken it. */
+/** The change that restores the files of the branch's newest working commit, whichever step or button broke the branch. */
 async function mendingFiles(world: DemoWorld): Promise<Files> {
   const { git } = world.repository;
   const head = headOf(world);

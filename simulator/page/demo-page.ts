@@ -29,7 +29,7 @@ export interface DemoPage {
  */
 const explainEveryMs = 500;
 
-/** The demo's page: watches the world from now on and serves what it sees. */
+/** Starts the demo's page, which watches the world from now on and serves its state. */
 export async function startDemoPage({ world, product, port, explain, boardUrl, onAct }: DemoPageOptions): Promise<DemoPage> {
   const chronicle = new Chronicle(world, product);
   const startMs = world.gitHub.now();

@@ -16,7 +16,7 @@ export interface DemoView {
   readonly clusters: readonly ClusterView[];
   /** Newest first. */
   readonly pullRequests: readonly PullRequestView[];
-  /** What Slack has got, oldest first. */
+  /** The messages that Slack has received, oldest first. */
   readonly chat: readonly ChatMessageView[];
   /** Newest first. */
   readonly webhooks: readonly WebhookView[];
@@ -57,7 +57,7 @@ export interface ClusterView {
   readonly stage: string;
   /** "unhealthy": a resource is not ready, or differs from its manifest. */
   readonly state: "offline" | "unhealthy" | "behind" | "healthy";
-  /** The apps that it does not run as they are in the commit that Fleet shows. */
+  /** The apps whose content on this cluster differs from the commit that Fleet shows. */
   readonly behind: readonly string[];
   /** What really runs there, such as "web 2.4.1". */
   readonly apps: readonly string[];
@@ -70,7 +70,7 @@ export interface PullRequestView {
   readonly mergeCommitSha: string | null;
   /** The status of the merge commit. The head commit gets only outcomes, so a rollout's progress shows only here. */
   readonly mergeStatus: StatusView | null;
-  /** Those of its head commit. */
+  /** The statuses of the head commit. */
   readonly statuses: readonly StatusView[];
   readonly comments: readonly CommentView[];
 }
@@ -87,7 +87,7 @@ export interface CommentView {
   readonly body: readonly MarkdownNode[];
 }
 
-/** An element that the page makes of a comment's Markdown: never HTML text. */
+/** An element that the page builds from a comment's Markdown. It is never HTML text. */
 export type MarkdownNode =
   | string
   | { readonly tag: MarkdownTag; readonly href?: string; readonly children: readonly MarkdownNode[] };
@@ -98,7 +98,7 @@ export type MarkdownTag =
 export interface WebhookView {
   readonly id: string;
   readonly atMs: number;
-  /** 0 if there was no answer. */
+  /** 0 if there was no response. */
   readonly status: number;
   readonly type: string;
   readonly sequence: number;
@@ -119,7 +119,7 @@ export interface SaidView {
   readonly atMs: number;
   /** How many clusters ran the commit at that moment. */
   readonly held: number;
-  /** Whether the clusters bore a success out at that moment. */
+  /** Whether the clusters' true state confirmed a success at that time. */
   readonly isBorneOut: boolean;
 }
 
@@ -130,7 +130,7 @@ export interface PromisesView {
   readonly signalman: { readonly said: number; readonly wrong: number };
   /** The newest commit that was overtaken by a newer one. */
   readonly overtaken: OvertakenView | null;
-  /** `waiting` counts the webhooks that the receiver has turned away, and not accepted since. */
+  /** `waiting` counts the webhooks that the receiver has rejected, and not accepted since. */
   readonly delivered: { readonly count: number; readonly waiting: number; readonly twice: number; readonly outOfOrder: number };
   readonly crashes: readonly CrashView[];
 }

@@ -21,7 +21,7 @@ import { observePromises, observeWords } from "./observe-promises.ts";
 /** How many of the newest entries the page shows. Users would not read more. */
 const shown = { commits: 12, pullRequests: 12, chat: 12, webhooks: 12 } as const;
 
-/** Everything that the page shows, as the worlds are now. */
+/** Builds everything that the page shows from the current state of the worlds. */
 export function observeDemo(observed: Observed): DemoView {
   const { world, product, step, explanation, startMs } = observed;
   const head = headOf(world);
@@ -74,7 +74,7 @@ function commits({ world, startMs }: Observed): readonly CommitView[] {
     }));
 }
 
-/** The commit's status that is not the gate's. */
+/** The commit's status other than the gate. */
 function ownStatusOf(world: DemoWorld, sha: string): StatusView | null {
   return statusesOf(world, sha).find((it) => it.context !== gateContext) ?? null;
 }

@@ -9,7 +9,7 @@ export interface Observed {
   readonly world: DemoWorld;
   readonly chronicle: Chronicle;
   readonly product: Pick<ProductProcess, "pid" | "opsUrl">;
-  /** The demo's beginning, milliseconds since the epoch: all of the page's times count from it. */
+  /** The demo's start, in milliseconds since the epoch. All times on the page are relative to it. */
   readonly startMs: number;
   readonly step: string | null;
   readonly explanation: string;

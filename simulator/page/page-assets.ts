@@ -25,7 +25,7 @@ const contentTypes: Readonly<Record<string, string>> = {
   ts: "text/javascript; charset=utf-8",
 };
 
-/** The page's files by the path that a browser asks for, read once; modules without their types. */
+/** Loads the page's files once, by URL path. Types are stripped from the modules. */
 export async function loadPageAssets(): Promise<ReadonlyMap<string, Asset>> {
   const loaded = [...files].map(async ([path, file]) => {
     const text = await readFile(join(import.meta.dirname, "browser", file), "utf8");

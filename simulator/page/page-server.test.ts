@@ -38,7 +38,7 @@ async function ask(method: string, path: string, headers: Record<string, string>
 }
 
 describe("the page's server", () => {
-  test("serves the page and its modules with their types stripped, and allows nothing from elsewhere", async () => {
+  test("serves the page and its modules with their types stripped, and allows no content from other origins", async () => {
     const page = await ask("GET", "/");
     expect(page.status).toBe(200);
     expect(page.headers["content-security-policy"]).toMatch(
@@ -63,7 +63,7 @@ describe("the page's server", () => {
     }
   });
 
-  test("accepts actions only from its own page, and refuses a foreign or missing Origin and a foreign Host", async () => {
+  test("accepts actions only from its own page, and rejects a foreign or missing Origin and a foreign Host", async () => {
     const { host } = new URL(server.url);
     expect(await ask("POST", "/acts/merge", { origin: "http://evil.example" })).toMatchObject({ status: 403 });
     expect(await ask("POST", "/acts/merge")).toMatchObject({ status: 403 });

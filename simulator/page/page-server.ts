@@ -29,7 +29,7 @@ const securityHeaders = { ...pageHeaders, "cross-origin-opener-policy": "same-or
 
 /** About ten updates a second are enough for a viewer, and Fleet writes in bursts. */
 const sendEveryMs = 100;
-/** More browsers than this at one demo are a mistake. */
+/** More browsers than this on one demo indicate a mistake. */
 const viewersMax = 20;
 
 /** Serves the demo on 127.0.0.1: the page's files, the state as server-sent events at `/events`, and actions at `/acts/NAME`. */

@@ -99,7 +99,7 @@ export type ActKind =
   | keyof typeof teamWeights
   | keyof typeof destinationWeights;
 
-/** Acts that may give a cluster work without a commit. */
+/** Acts that may cause a deployment to a cluster without a commit. */
 export const redeploying: ReadonlySet<ActKind> = new Set<ActKind>(["forceSync", "lateHook", "joinCluster", "moveCluster"]);
 
 /** One act of a story. Each has its own `seed`, so that removing one act does not change the others. */
@@ -131,7 +131,7 @@ const pausesMs: readonly (readonly [leastMs: number, mostMs: number])[] = [
   [15_000, 100_000],
 ];
 
-/** A random story of `count` acts, with pauses in which a rollout may end, or may not. */
+/** A random story of `count` acts, with pauses in which a rollout may or may not finish. */
 export function randomStory(dice: Dice, { startMs, count, ...has }: StoryKind): readonly Act[] {
   const likely = {
     ...weights,

@@ -5,7 +5,7 @@ import { mapEntries } from "../../src/core/pull-requests/ledger.ts";
 import { eachTurn, type Sabotage, sabotage } from "./sabotage.ts";
 import type { Seams } from "./seams.ts";
 
-/** These damage only statuses with `scope: apps`, so no other destination can give them away. */
+/** These damage only statuses with `scope: apps`, so they cannot be detected through another destination. */
 export const byAppSabotages: Readonly<Record<string, Sabotage>> = {
   "own-failure-green": sabotage("a commit whose own app has failed gets a success by app", {
     clock: onEntries((it) => (it.state.status === "failed" ? { ...it, state: { ...it.state, status: "deployed" } } : it)),

@@ -13,8 +13,8 @@ export class CheckinTimeline {
   }
 
   /**
-   * The spans in which the cluster counted as offline, however short, oldest first. The span after the latest check-in has `toMs:
-   * Infinity` and may begin in the future.
+   * The intervals in which the cluster counted as offline, however short, oldest first. The interval after the latest check-in
+   * has `toMs: Infinity` and may begin in the future.
    */
   silences(cluster: string): readonly { readonly fromMs: number; readonly toMs: number }[] {
     const seen = this.#checkins.get(cluster) ?? [];

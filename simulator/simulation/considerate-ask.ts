@@ -11,7 +11,7 @@ export interface Asker {
 }
 
 /**
- * Sends a request to GitHub, unless the product's `RateLimits` refuses it. This repeats the check in the product's `fetch`
+ * Sends a request to GitHub, unless the product's `RateLimits` blocks it. This repeats the check in the product's `fetch`
  * (hosts/github/throttled-fetch.ts), which the simulation does not run.
  */
 export async function askConsiderately(

@@ -24,7 +24,7 @@ function changeable(world: SimulatedWorld, notification: NotificationOfWorld): C
   return { status: "status", webhooks: ["chat", "log"], others };
 }
 
-/** Gives the statuses a new or a former context. Sometimes also replaces the token and revokes the old one. */
+/** Gives the statuses a new or a previous context. Sometimes also replaces the token and revokes the old one. */
 export function changeContext({ world, dice }: Scene): void {
   const notification = dice.pick(world.notifications);
   const { status } = changeable(world, notification);

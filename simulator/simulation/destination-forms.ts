@@ -55,7 +55,7 @@ export class DestinationForms {
     return this.#all(destination).at(-1)?.form ?? asAtFirst;
   }
 
-  /** The forms that applied at some moment of the span (inclusive), oldest first. */
+  /** The forms that applied at some point in the interval (inclusive), oldest first. */
   during(destination: string, [fromMs, toMs]: readonly [fromMs: number, toMs: number]): readonly DestinationForm[] {
     const all = this.#all(destination);
     return all.filter((it, index) => it.fromMs <= toMs && (all[index + 1]?.fromMs ?? Infinity) >= fromMs).map(({ form }) => form);

@@ -37,7 +37,7 @@ export const specFields: readonly Path[] = fieldsOf(specSchema).filter(
 /** The platform's URL, which a tenant can write too. */
 export const sharedUrl = "https://chat.example.com/api/post";
 
-/** A text field gets one of those that its pattern and the product's checks accept. */
+/** A text field gets one of these values that both its pattern and the product's validation accept. */
 const texts = [
   ["2s", "30s", "2m", "1h", "10%"],
   [sharedUrl, "https://tenant.example.com", "https://github.com/api/v3", "/delete"],
@@ -66,7 +66,7 @@ export function specWith(field: Path, { names, dice }: { names: readonly string[
   throw new Error(`no valid Notification sets spec.${field.join(".")}: add a value for it to "texts" in drawn-spec.ts`);
 }
 
-/** Gives each name the drawn destination. One without a field would be invalid. */
+/** Copies the drawn destination for each name. A destination without any field would be invalid. */
 function spread(spec: Partial<DrawnSpec>, { names, isInTarget }: { names: readonly string[]; isInTarget: boolean }): DrawnSpec {
   const plain = { suspend: false };
   const destinations = names.map((name) => ({ ...plain, ...spec.destinations?.[0], name }));
@@ -76,14 +76,14 @@ function spread(spec: Partial<DrawnSpec>, { names, isInTarget }: { names: readon
 }
 
 interface Drawing {
-  /** The rest of the way to the field that must be set; null beside that way. */
+  /** The remaining path to the field that must be set; null outside that path. */
   readonly field: Path | null;
   /** The name of the field that is drawn. */
   readonly name: string;
   readonly dice: Dice;
-  /** That an optional field is set. */
+  /** The probability that an optional field is set. */
   readonly chance: number;
-  /** By the field's name, the texts of earlier tries that the product did not refuse. */
+  /** The texts of earlier attempts that the product did not reject, by field name. */
   readonly accepted: Map<string, string>;
 }
 
@@ -109,7 +109,7 @@ function drawObject({ properties = {}, required = [] }: Schema, drawing: Drawing
     const isOnWay = field?.[0] === key;
     const isNeeded = required.includes(key) || (name === "spec" && key === "destinations");
     if (!isOnWay && !isNeeded && (isOuter || !dice.chance(chance))) return [];
-    // A Secret is named after its field, so that the world knows what kind of value it must hold.
+    // A Secret is named after its field, so that the world can derive what kind of value it must hold.
     if (key === "name" && name.endsWith("ecretRef")) return [[key, name.toLowerCase()] as const];
     return [[key, draw(schema, { ...drawing, field: isOnWay ? field.slice(1) : null, name: key })] as const];
   });

@@ -4,7 +4,7 @@ import { eachTurn, type Sabotage, sabotage } from "./sabotage.ts";
 import type { Seams } from "./seams.ts";
 import { changeStream } from "../../src/core/delivery/stream/change.ts";
 
-/** Sabotages of the promises of `order: every`. */
+/** Sabotages of the guarantees of `order: every`. */
 export const everySabotages: Readonly<Record<string, Sabotage>> = {
   "waiting-skipped": sabotage("under `every`, only the first and last queued messages are sent, renumbered without a gap", {
     clock: (clock, state) => eachTurn(clock, state, skipWaiting),

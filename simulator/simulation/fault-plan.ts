@@ -25,11 +25,11 @@ export type Fault = FaultAt<FaultPlace>;
 export interface Outage {
   readonly place: FaultPlace;
   readonly fault: Fault;
-  /** A receiver's host, or a kind of question; "" for all requests at that place. */
+  /** A receiver's host, or a kind of git query; "" for all requests at that place. */
   readonly host: string;
 }
 
-/** The share of places that get every kind of fault. The others get one or two kinds, which then repeat and combine often. */
+/** The fraction of places that get every kind of fault. The others get one or two kinds, which then repeat and combine often. */
 const allKindsShare = 0.4;
 
 /** Draws faults until `end` is called. `rates` is the probability of a fault at each place. */
@@ -65,7 +65,7 @@ export class FaultPlan {
     };
   }
 
-  /** From now on everything works. */
+  /** Stops injecting faults. */
   end(): void {
     this.#isOver = true;
   }
@@ -114,7 +114,7 @@ export class FaultPlan {
     return this.#lateDice.chance(0.5) ? 0 : this.#lateDice.between(1, limits.gitHubRequestMs - 1);
   }
 
-  /** How long a rate limit of GitHub's is used up (milliseconds): a minute at most, or most of an hour. */
+  /** How long a GitHub rate limit stays exhausted, in milliseconds: either up to a minute, or up to most of an hour. */
   rateLimitMs(): number {
     return this.#limitDice.between(1_000, this.#limitDice.chance(0.1) ? 3_000_000 : 60_000);
   }

@@ -4,7 +4,7 @@ import type { Seams } from "./seams.ts";
 import { checkinMs } from "./world-timings.ts";
 import { recordGate } from "../../src/core/delivery/stream/observed.ts";
 
-/** Sabotages of a gate's time. */
+/** Sabotages of a gate's soak time. */
 export const gateSabotages: Readonly<Record<string, Sabotage>> = {
   "gate-keeps-time": sabotage("a gate's time does not start again after an illness or with other content", {
     clock: (clock, state) => {

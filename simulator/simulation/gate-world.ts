@@ -6,7 +6,7 @@ import { type Seams, noSeams } from "./seams.ts";
 import type { SimulatedWorld } from "./simulated-world.ts";
 import { checkinMs } from "./world-timings.ts";
 
-/** True if the world is played a second time, with a gate. The promises about other statuses do not hold for one. */
+/** True if the world is run a second time, with a gate. The guarantees about other statuses do not hold for a gate. */
 export function hasGateWorld(seed: number): boolean {
   return seed % 10 === 0;
 }
@@ -24,7 +24,7 @@ export function gateTimesIn(seed: number): GateTimes {
   };
 }
 
-/** Plays the seed's story and faults with a gate as the only destination, until the last commit has had its time. */
+/** Runs the seed's story and faults with a gate as the only destination, until the last commit's soak time has passed. */
 export async function playWithGate({ seams = noSeams, ...options }: PlayOptions): Promise<SimulatedWorld> {
   const { healthyForMs, unreadyGraceMs } = gateTimesIn(options.seed);
   const grace = unreadyGraceMs > 0 && { unreadyGrace: `${unreadyGraceMs}ms` };
@@ -43,13 +43,17 @@ export async function playWithGate({ seams = noSeams, ...options }: PlayOptions)
   if (unreadyGraceMs > 0) await dip(world, options.seed);
   await world.advance(world.nowMs + healthyForMs + 3 * checkinMs);
   const isSending = () => world.shards.some(({ process }) => process?.engine.countStreams().pending !== 0);
-  // A success that waits out a rate limit leaves its queue now and then, until the watches are heard. `play` takes that for rest.
+  // A success that waits for a rate limit sometimes leaves its queue until the watches are confirmed to be current. `play`
+  // mistakes that for an idle world.
   if (isSending() || world.gitHub.rateLimit.untilMs > world.calmSinceMs)
     await world.advance(world.nowMs + limits.retryAfterMaxMs);
   return world;
 }
 
-/** A new commit has dips: far apart as with an autoscaler, or close as in a crash loop. Some outlast the grace, or the process. */
+/**
+ * Gives a new commit brief outages: far apart as with an autoscaler, or close together as in a crash loop. Some outlast the grace
+ * period, or the process.
+ */
 async function dip(world: SimulatedWorld, seed: number): Promise<void> {
   const dice = new Dice(seed).fork("dips");
   const { healthyForMs, unreadyGraceMs } = gateTimesIn(seed);
@@ -58,7 +62,7 @@ async function dip(world: SimulatedWorld, seed: number): Promise<void> {
   perform(world, { kind: "push", seed: dice.seed, atMs: world.nowMs });
   await pass(30_000, 60_000);
   for (let round = 0; round < 6; round += 1) {
-    // Some of these illnesses are changes by hand.
+    // Some of these outages are manual changes.
     const act = dice.chance(0.15) ? dice.fork(`round ${round}`).seed : null;
     if (act === null) makeIll(world, dice.pick(world.fleet.clusterNames));
     else perform(world, { kind: "illness", seed: act, atMs: world.nowMs });
@@ -76,7 +80,7 @@ function makeIll(world: SimulatedWorld, cluster: string): void {
   world.lookAtTruth();
 }
 
-/** In some worlds, an agent dies while a commit is counted. The stories seldom keep one away for long enough. */
+/** In some worlds, an agent dies during a commit's soak time. The stories seldom keep an agent offline for long enough. */
 async function silenceAgent(world: SimulatedWorld, seed: number): Promise<void> {
   const dice = new Dice(seed).fork("silent agent");
   if (!dice.chance(0.3)) return;

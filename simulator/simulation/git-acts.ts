@@ -7,7 +7,7 @@ import type { GitRepoOfWorld, SimulatedWorld } from "./simulated-world.ts";
 /** The maximum time from a push until every GitRepo has polled (each minute, with jitter) and run its Job. */
 const clonedMs = 90_000;
 
-/** Where an act happens. */
+/** The context in which an act happens. */
 export interface Scene {
   readonly world: SimulatedWorld;
   readonly dice: Dice;
@@ -51,7 +51,7 @@ export function push(
     parents,
     tree,
     pushedMs: world.nowMs,
-    // The host knows a commit only once it knows all its ancestors.
+    // The host shows a commit only once it shows all its ancestors.
     knownMs: Math.max(world.nowMs + lagMs(dice), ...parents.map((parent) => repository.commit(parent).knownMs)),
     pullRequest: pullRequest === undefined ? null : asPullRequest(repository, { ...pullRequest, sha }),
   });
@@ -113,7 +113,7 @@ function prepareConversation(world: SimulatedWorld, where: { repository: string;
   for (let index = 0; index < length; index += 1) world.gitHub.chat({ ...where, login: "alice", body: `remark ${index}` });
 }
 
-/** The branch beside `main` in each repository that has one. */
+/** The second branch, in each repository that has one in addition to `main`. */
 const otherBranch = "release";
 /** A tag that moves. */
 const movingTag = "stable";
@@ -188,7 +188,8 @@ export function forcePush(scene: Scene): void {
     push(scene, { outcome: { kind: "ok" }, from: [back] });
     return;
   }
-  // The product cannot notice a branch that moves on and back before every GitRepo has polled and cloned (docs/guarantees.md).
+  // The product cannot detect a branch that moves forward and back before every GitRepo has polled and cloned
+  // (docs/guarantees.md).
   if (world.nowMs - (repository.heads.at(-1)?.fromMs ?? 0) < clonedMs) return;
   repository.moveHead(back, world.nowMs);
   world.tell(`${repository.name}'s branch is forced to ${back}`);
@@ -204,7 +205,7 @@ function treeAfter(
   dice: Dice,
 ): Map<string, BundleContent> {
   const former = before?.get("web");
-  // New content also takes back bad values, so its outcome is the commit's.
+  // New content also removes bad values, so the content's outcome is the commit's outcome.
   const options = former?.options?.filter((it) => it.outcome.kind === "ok") ?? [];
   const web = (kind: BundleOutcome): BundleContent => ({
     ...former,

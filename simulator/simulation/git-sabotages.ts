@@ -4,7 +4,7 @@ import { tenantNamespace } from "./tenant-server.ts";
 import { changeStream } from "../../src/core/delivery/stream/change.ts";
 import type { CoreState } from "../../src/core/state/core-state.ts";
 
-/** Sabotages of how the product learns and uses git history. */
+/** Sabotages of how the product reads and uses git history. */
 export const gitSabotages: Readonly<Record<string, Sabotage>> = {
   "no-ancestry": sabotage("every commit is treated as newer than every other", {
     host: (host) => ancestry(host, async () => ({ kind: "relation", relation: "ahead", commits: [] })),

@@ -22,7 +22,7 @@ export const gitHubSabotages: Readonly<Record<string, Sabotage>> = {
   "asked-too-soon": sabotage("an attempt of unknown result is verified on GitHub after only a second", {
     clock: (clock, state) => ({
       ...eachTurn(clock, state, askSoon),
-      // Wake the engine early, or it has no turn in which to ask.
+      // Wake the engine early. Otherwise it has no turn in which to send the request.
       wakeAt: (atMs, wake) => clock.wakeAt(unsettled(state).length > 0 ? Math.min(atMs, clock.now() + 1_000) : atMs, wake),
     }),
     // The slot's memory also delays the request, so switch that off too.
@@ -86,7 +86,7 @@ export const gitHubSabotages: Readonly<Record<string, Sabotage>> = {
   }),
 };
 
-/** The streams that must verify an attempt of unknown result. Refused requests have their own pause and checker. */
+/** The streams that must verify an attempt whose result is unknown. Rejected requests have their own retry delay and checker. */
 function unsettled({ delivery }: CoreState): readonly StreamState[] {
   return [...delivery.streams.values()].filter(
     ({ head, lastError }) =>
@@ -126,7 +126,7 @@ function repeating(github: GitHub, path: RegExp): GitHub {
   );
 }
 
-/** Answers matching writes with success, but does not perform them. */
+/** Responds to matching writes with success, but does not perform them. */
 function swallowing(github: GitHub, isMeant: (request: Readonly<Record<string, unknown>>) => boolean): GitHub {
   return changed(github, ({ hook }) =>
     hook.wrap("request", async (request, options) => {

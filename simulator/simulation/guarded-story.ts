@@ -66,7 +66,7 @@ export async function playGuarded({ platform, override, hasGrant, layout }: Guar
   return uses;
 }
 
-/** The sabotage: the product loses `overridable` in the spec, or in the targets, as 0.5.0 did for some targets. */
+/** Simulates a product that drops `overridable` in the spec, or in the targets, as 0.5.0 did for some targets. */
 export function dropGuards(platform: GuardedSpec, place: "destinations" | "targets"): GuardedSpec {
   const text = JSON.stringify(platform[place], (field, value: unknown) => (field === "overridable" ? undefined : value));
   return { ...platform, [place]: JSON.parse(text) };

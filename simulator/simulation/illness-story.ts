@@ -1,7 +1,7 @@
 import type { Act } from "./act.ts";
 import { Dice } from "./dice.ts";
 
-/** The share of worlds in which a long-healthy bundle becomes unhealthy, for so long that it must be reported. */
+/** The fraction of worlds in which a long-healthy bundle becomes unhealthy, for so long that it must be reported. */
 const share = 0.04;
 /** Usually long enough for the earlier pushes to be deployed. */
 const wellMs: readonly [leastMs: number, mostMs: number] = [60_000, 150_000];

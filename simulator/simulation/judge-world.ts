@@ -8,12 +8,12 @@ import { hasTenantWorld, judgeWithTenant } from "./second-tenant.ts";
 import type { SimulatedWorld } from "./simulated-world.ts";
 
 export interface JudgedWorld {
-  /** The world, as far as it was played; null if it could not be created. */
+  /** The world in the state where its run stopped; null if it could not be created. */
   readonly world: SimulatedWorld | null;
   readonly violations: readonly Violation[];
 }
 
-/** Plays a world and returns its violations. An exception is a violation too; the checkers are then skipped. */
+/** Runs a world and returns its violations. An exception is a violation too; the checkers are then skipped. */
 export async function judgeWorld(options: PlayOptions): Promise<JudgedWorld> {
   let world: SimulatedWorld | null = null;
   const onWorld = (begun: SimulatedWorld) => {

@@ -5,7 +5,10 @@ import type { Status } from "./ledger.ts";
 import type { SimulatedWorld } from "./simulated-world.ts";
 import { outcomesOf } from "../world/fleet-content.ts";
 
-/** An open fault. Its story is the file of its name in test/stories/scenarios/known-faults. docs/reference/known-faults.md lists it. */
+/**
+ * An unfixed bug. Its story is the file with the same name in test/stories/scenarios/known-faults. docs/reference/known-faults.md
+ * lists it.
+ */
 interface KnownFault {
   readonly promise: string;
   /** Whether the violation comes from the story's situation. In another situation it is a new fault. */
@@ -35,7 +38,7 @@ export function sortOutKnown(
   return { known: [...byFault.keys()].filter((it) => it !== null), others: byFault.get(null) ?? [] };
 }
 
-/** Asks `holds` about the status that a violation quotes. */
+/** Applies `holds` to the status that a violation quotes. */
 function aboutStatus(holds: (status: Status, world: SimulatedWorld) => boolean): KnownFault["appliesTo"] {
   return ({ ms, text }, world) => {
     const isQuoted = (it: Status) => it.ms === ms && [it.context, it.sha, it.description].every((part) => text.includes(part));
@@ -61,7 +64,9 @@ function namesFailedAncestor({ sha, description }: Status, { repositories }: Sim
   return ancestors.some((it) => description === `${it.slice(0, 7)}, which contains this commit, failed`);
 }
 
-/** A status by app waits for a later commit. Fleet's Job does fail for that commit, which was pushed before a pause ended. */
+/**
+ * True if a per-app status waits for a later commit that was pushed before a pause ended, and for which Fleet's Job does fail.
+ */
 function isPausedBehindFailedJob({ text }: Violation, world: SimulatedWorld): boolean {
   const [, context] = /^(.+) of \w+ is left pending: ".*and Fleet cannot apply a later commit/.exec(text) ?? [];
   if (context === undefined) return false;
@@ -73,7 +78,7 @@ function isPausedBehindFailedJob({ text }: Violation, world: SimulatedWorld): bo
   return failing.some(({ pushedMs }) => pauses.some((it) => pushedMs < it.toMs));
 }
 
-/** The pull request had not been told a success when a broken commit came on top of it. */
+/** True if no success had been reported on the pull request when a broken commit was pushed on top of it. */
 function isReplacedAfterSharedFailure({ text }: Violation, { ledger, repositories }: SimulatedWorld): boolean {
   const commits = repositories.flatMap((it) => [...it.commits]);
   const [sha = "", merge] =

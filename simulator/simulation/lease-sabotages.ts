@@ -3,7 +3,7 @@ import { KubernetesError } from "../../src/kubernetes/kubernetes-error.ts";
 import type { LeaseClient } from "../../src/kubernetes/lease.ts";
 import { type Sabotage, sabotage } from "./sabotage.ts";
 
-/** Sabotages of the election. */
+/** Sabotages of the leader election. */
 export const leaseSabotages: Readonly<Record<string, Sabotage>> = {
   "lease-taken-at-once": sabotage("a Lease that another replica holds is treated as released", { lease: givenBack }),
   "deleted-lease-kept": sabotage("the holder of a deleted Lease continues as if it still held it", {

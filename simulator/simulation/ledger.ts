@@ -20,7 +20,7 @@ interface Arrived extends Sent {
   readonly isLate: boolean;
 }
 
-/** A webhook request that reached its receiver. `isTaken`: the receiver answered 2xx, even if the response was lost. */
+/** A webhook request that reached its receiver. `isTaken`: the receiver responded with 2xx, even if the response was lost. */
 export interface Hook extends Arrived {
   readonly kind: "hook";
   readonly receiver: string;
@@ -69,7 +69,10 @@ export interface Save extends Happened {
   readonly streams: readonly string[];
 }
 
-/** A possible first sight, such as a process start or a new Notification. The product need not report what already runs. */
+/**
+ * A possible initial observation, such as a process start or a new Notification. The product need not report what is already
+ * running.
+ */
 export interface Look extends Sent {
   readonly kind: "look";
   readonly why: string;

@@ -12,7 +12,7 @@ export class Life {
   #isAlive = true;
   /** True if the process was killed, and did not end by itself. */
   isKilled = false;
-  /** Infinity while it lives. */
+  /** Infinity while the process is running. */
   endedMs = Infinity;
 
   constructor(clock: Clock, onDeath: (why: string) => void, number = 0) {

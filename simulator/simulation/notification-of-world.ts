@@ -15,7 +15,7 @@ interface Silence {
   /** "muted": the GitRepo has the annotation. "others": the Notification is active, but selects other GitRepos. */
   readonly why: "off" | "muted" | "others";
   readonly fromMs: number;
-  /** Infinity while the silence lasts. */
+  /** Infinity until the interval ends. */
   toMs: number;
 }
 
@@ -32,11 +32,11 @@ export interface NotificationSetting {
   readonly webhooks: readonly string[];
 }
 
-/** A Notification of a world: its current settings, and the spans in which it had to be silent. */
+/** A Notification of a world: its current settings, and the intervals in which it was not allowed to send. */
 export class NotificationOfWorld {
   readonly name: string;
   readonly webhooks: readonly string[];
-  /** The original `maxHold`: the minimum time for which a webhook waits for GitHub's answer about history. */
+  /** The original `maxHold`: the minimum time for which a webhook waits for GitHub's response to a history query. */
   readonly maxHoldMs: number;
   isThere = true;
   isSuspended = false;
@@ -111,7 +111,7 @@ export class NotificationOfWorld {
     else this.forms.change(change, nowMs);
   }
 
-  /** The spans in which the Notification was suspended, deleted or did not select the GitRepo, or the GitRepo was muted. */
+  /** The intervals in which the Notification was suspended, deleted or did not select the GitRepo, or the GitRepo was muted. */
   silencesOf(gitRepo: string): readonly Readonly<Silence>[] {
     return this.#silences.get(gitRepo) ?? [];
   }

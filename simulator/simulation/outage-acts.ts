@@ -4,7 +4,10 @@ import type { Fault, FaultPlace } from "./fault-plan.ts";
 import type { Scene } from "./git-acts.ts";
 import { receivers } from "./simulated-notification.ts";
 
-/** The services that can be down, and the possible faults at each place. A place fails the same way for the whole outage. */
+/**
+ * The services that can be down, and the possible faults at each injection point. Each point fails the same way for the whole
+ * outage.
+ */
 export const outages: Readonly<Record<string, Readonly<Partial<Record<FaultPlace, readonly [Fault, ...Fault[]]>>>>> = {
   github: {
     ask: ["unavailable"],
@@ -17,7 +20,7 @@ export const outages: Readonly<Record<string, Readonly<Partial<Record<FaultPlace
   store: { save: ["refused", "lost"], lease: ["unavailable"] },
 };
 
-/** The share of worlds with a long outage. Such worlds last longer, so they cost more. */
+/** The fraction of worlds with a long outage. Such worlds last longer, so they cost more. */
 const share = 0.04;
 const leastMs = 60_000;
 const mostMs = 1_800_000;
@@ -64,10 +67,10 @@ export function beginOutage({ world, dice }: Scene): void {
   });
 }
 
-/** The kinds of question that random worlds ask, with the relative frequency of their outages. */
+/** The kinds of git query that random worlds send, with the relative frequency of their outages. */
 const questionKinds = { pullRequests: 5, pullRequest: 1, relation: 1, branchHead: 1 } as const;
 
-/** Fails one kind of question alone, for a while or for as long as the world has faults. */
+/** Fails only one kind of git query, for a while or for as long as the world has faults. */
 export function beginQuestionOutage({ world, dice }: Scene): void {
   const [host, isLasting] = [dice.weighted(questionKinds), dice.chance(0.3)];
   world.tell(`the question ${host} fails ${isLasting ? "from now on" : `for ${Math.round(lengthMs(dice) / 1_000)} s`}`);

@@ -129,7 +129,7 @@ const acts: Readonly<Record<ActKind, (scene: Scene) => void>> = {
   rewriteWebhook: (scene) => rewriteWebhook(scene),
   deleteDelivery({ world, dice }) {
     const names = [...world.deliveries.documents.keys()];
-    // With shards, one that takes over meanwhile would find no Delivery. The guarantees do not cover that case.
+    // With several shards, a shard that takes over in the meantime would find no Delivery. The guarantees do not cover that case.
     if (names.length === 0 || world.shards.length > 1) return;
     const name = dice.pick(names);
     world.tell(`the Delivery ${name} is deleted by hand`);
@@ -172,7 +172,7 @@ export function addGitRepo(world: SimulatedWorld, gitRepo: GitRepoOfWorld): void
   const labels = shardLabels(dealt(world, gitRepo));
   const { pollingIntervalMs } = world;
   world.fleet.addGitRepo({ namespace, name: gitRepo.name, repo: gitRepo.repository.url, labels, pollingIntervalMs });
-  // The annotation was deleted with the former GitRepo.
+  // The annotation was deleted with the previous GitRepo.
   muteGitRepo(world, gitRepo, false);
 }
 
@@ -216,11 +216,11 @@ function isGoing(world: SimulatedWorld, { name }: GitRepoOfWorld): boolean {
   return world.fleet.gitRepoNames.includes(name);
 }
 
-/** `isTold`: GitHub's webhook of the installation arrives. */
+/** `isTold`: whether GitHub's installation webhook is delivered. */
 function setInstalled(world: SimulatedWorld, { isInstalled, isTold }: { isInstalled: boolean; isTold: boolean }): void {
   if (world.access.isInstalled === isInstalled) return;
   world.access.isInstalled = isInstalled;
-  // While the App is uninstalled, GitHub cannot be asked about new commits.
+  // While the App is uninstalled, GitHub cannot be queried about new commits.
   world.isDisturbed = true;
   world.tell(isInstalled ? "the App is installed again" : "the App is uninstalled");
   if (isTold) world.feed({ kind: "installed" });
@@ -244,7 +244,7 @@ export function setOnline(world: SimulatedWorld, dice: Dice, isOnline: boolean):
     goOnline(world, cluster);
     return;
   }
-  // The product cannot know a change that an agent has not seen or reported before it goes offline (docs/guarantees.md).
+  // The product cannot detect a change that an agent has not seen or reported before it goes offline (docs/guarantees.md).
   if (world.nowMs - world.truth.lastMs < reportedMs) return;
   if (world.nowMs - world.hurtMs < 10_000 || world.repositories.some((it) => showsLate(it))) return;
   world.tell(`${cluster} is offline`);

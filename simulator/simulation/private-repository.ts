@@ -3,10 +3,12 @@ import type { GitHost, HostComments, HostedRepository, HostStatus, HostStatuses 
 import type { RepositoryHost } from "../../src/ports/ports.ts";
 import { type BundleOutcome, MemoryGit } from "../world/fleet-content.ts";
 
-/** The commits, oldest first. A tenant knows these, as from the tags of images. */
+/** The commits, oldest first. A tenant knows these SHAs, for example from image tags. */
 export const shas = ["a", "b", "c"].map((it) => it.repeat(40)) as [string, string, string];
 
-/** What only the platform may know. All of it differs between the two words, and the SHAs do not. */
+/**
+ * Selects the data that only the platform may read. All of that data differs between the two values, but the SHAs are the same.
+ */
 export type PrivateWord = "amber" | "jade";
 
 /** Fleet's git server with these commits. The last of them fails with `error`. */
@@ -19,13 +21,13 @@ export function gitWith(error: string): MemoryGit {
   return git;
 }
 
-/** The platform's repository at its host. It notes every request, and never fails. */
+/** The platform's repository on its git host. It records every request, and never fails. */
 export class PrivateRepository {
   /** The comments of each pull request, with the id as the index. */
   readonly comments: { readonly pullRequest: number; body: string }[] = [];
   readonly #statuses: (HostStatus & { readonly sha: string })[] = [];
   readonly #word: PrivateWord;
-  /** With "jade" git's order is the reverse of Fleet's. */
+  /** With "jade", the commit order in git is the reverse of the order in which Fleet sees the commits. */
   readonly #order: readonly string[];
   readonly #note: (request: string) => void;
 
@@ -35,7 +37,7 @@ export class PrivateRepository {
     this.#note = note;
   }
 
-  /** The commit, as a push event names it. */
+  /** The commit as it appears in a push event. */
   nodeOf(sha: string): CommitNode {
     return { sha, parents: this.#order.slice(0, this.#order.indexOf(sha)).slice(-1) };
   }
@@ -63,7 +65,7 @@ export class PrivateRepository {
     };
   }
 
-  /** Takes statuses and comments. Destinations ask no history, and without a full grant nobody writes anything else. */
+  /** Accepts statuses and comments. Destinations do not query history, and nothing else is written without a full grant. */
   get writer(): GitHost {
     const git = { numberPrefix: "#" } as HostedRepository["git"];
     const hosted = { check: async () => {}, git, statuses: this.#statusPort(), comments: this.#commentPort() };

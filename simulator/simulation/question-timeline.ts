@@ -1,30 +1,33 @@
 import type { Life } from "./life.ts";
 
-/** One process's question about a repository's history. */
+/** One process's query about a repository's history. */
 export interface Question {
   readonly life: Life;
   readonly repository: string;
-  /** Identifies the question within its process. */
+  /** Identifies the query within its process. */
   readonly text: string;
 }
 
 interface Wait extends Question {
   readonly fromMs: number;
-  /** Infinity until the answer arrives. */
+  /** Infinity until the response arrives. */
   toMs: number;
-  /** GitHub answered that the repository does not exist, so the process does not wait. */
+  /** GitHub responded that the repository does not exist, so the process does not wait. */
   isRefused: boolean;
 }
 
-/** Questions with at most this gap between them count as one wait, because an answer can lead to the next question. */
+/** Queries with at most this gap between them count as one wait, because a response can lead to the next query. */
 const thoughtMs = 1_000;
 
-/** How long processes waited for GitHub's answers about history: from a question's first try to its answer, across retries. */
+/**
+ * How long processes waited for GitHub's responses to history queries: from a query's first attempt to its result, across
+ * retries.
+ */
 export class QuestionTimeline {
-  /** How many routine questions were asked. No process waits for those. */
+  /** How many routine queries were sent. No process waits for those. */
   routineCount = 0;
   readonly #waits: Wait[] = [];
-  /** Each process's questions that wait for an answer, by their texts. */
+  /** Each process's pending queries, by their text. */
   readonly #open = new WeakMap<Life, Map<string, Wait>>();
 
   ask({ life, repository, text }: Question, nowMs: number): void {
@@ -35,7 +38,7 @@ export class QuestionTimeline {
     open.set(text, wait);
   }
 
-  /** Records a response. Only "known" closes the question. */
+  /** Records a response. Only "known" completes the query. */
   answer({ life, text }: Question, answer: "known" | "notYet" | "refused", nowMs: number): void {
     const open = this.#openOf(life);
     const wait = open.get(text);
@@ -47,7 +50,7 @@ export class QuestionTimeline {
     }
   }
 
-  /** True if, at some moment of the span, a process had waited for `forMs` or its question had been refused. */
+  /** True if, at some time in the interval, a process had waited for `forMs` or its query had been rejected. */
   wasUnknowable(
     { repository, forMs }: { repository: string; forMs: number },
     [fromMs, toMs]: readonly [fromMs: number, toMs: number],
@@ -65,13 +68,16 @@ export class QuestionTimeline {
     });
   }
 
-  /** How late answers about a commit may make its messages in the span: the wait for the order, and a minute at most for the rest. */
+  /**
+   * How long slow queries about a commit may delay its messages in the interval: the whole wait for the commit order, plus at
+   * most a minute for other queries.
+   */
   waitedMs(sha: string, span: readonly [fromMs: number, toMs: number]): number {
     const forOrder = this.#waits.filter((it) => it.text.startsWith("relation "));
     return Math.min(this.#sumMs(this.#waits, sha, span), this.#sumMs(forOrder, sha, span) + 60_000);
   }
 
-  /** Infinity after a refusal, which may be retried only after an hour. */
+  /** Infinity after a rejected query, which may be retried only after an hour. */
   #sumMs(waits: readonly Wait[], sha: string, [fromMs, toMs]: readonly [fromMs: number, toMs: number]): number {
     let [sumMs, untilMs] = [0, fromMs];
     for (const wait of waits) {
@@ -92,8 +98,8 @@ export class QuestionTimeline {
 }
 
 /**
- * A range without a base counts for every commit: until one is reported as deployed, a commit's pull requests begin with those of
- * the first commit seen.
+ * A range without a base counts for every commit. Until a commit is reported as deployed, each commit's pull requests begin with
+ * those of the first commit seen.
  */
 function isAbout({ text }: Wait, sha: string): boolean {
   return text.includes(sha) || /^pullRequests? {2}/.test(text);

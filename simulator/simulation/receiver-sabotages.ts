@@ -1,7 +1,7 @@
 import { type Sabotage, sabotage } from "./sabotage.ts";
 import type { Seams } from "./seams.ts";
 
-/** Sabotages of how the product reads receivers' answers. */
+/** Sabotages of how the product reads receivers' responses. */
 export const receiverSabotages: Readonly<Record<string, Sabotage>> = {
   "receivers-error-believed": sabotage("a receiver's error response counts as delivered", { io: answered(() => 200) }),
   "receivers-error-parked": sabotage("a receiver's temporary error is treated as permanent", {

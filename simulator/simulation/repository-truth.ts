@@ -15,7 +15,7 @@ export interface TrueCommit extends CommitContent {
   readonly isGood: boolean;
 }
 
-/** The branch whose heads are remembered. */
+/** The branch whose heads are recorded. */
 const mainBranch = "main";
 
 /** The true state of one repository: its commit graph, branches and tags, and when the host's API shows each commit. */
@@ -68,7 +68,7 @@ export class RepositoryTruth {
     return sha;
   }
 
-  /** Whether the host's API knows a commit by then. */
+  /** Whether the host's API shows the commit by that time. */
   isKnown(sha: string, ms: number): boolean {
     return (this.commits.get(sha)?.knownMs ?? Infinity) <= ms;
   }
@@ -87,7 +87,8 @@ export class RepositoryTruth {
   }
 
   /**
-   * The commits that the product learns from a comparison, with parents: the base, the merge base and the second of the range.
+   * The commits that the product gets from a comparison, with their parents: the base, the merge base and the second commit of
+   * the range.
    */
   compared(base: string, head: string): readonly CommitNode[] {
     const [before, after] = [this.commit(base).contains, this.commit(head).contains];
@@ -101,7 +102,7 @@ export class RepositoryTruth {
     return [...this.commits.values()].filter(({ sha }) => after.has(sha) && !before.has(sha)).map(nodeOf);
   }
 
-  /** The pull requests that came in with base..head, oldest first. */
+  /** The pull requests that were merged in base..head, oldest first. */
   pullRequests(base: string, head: string): readonly PullRequest[] {
     const before = base === "" ? new Set<string>() : this.commit(base).contains;
     const shas = base === "" ? [head] : [...this.commits.keys()].filter((sha) => this.commit(head).contains.has(sha));

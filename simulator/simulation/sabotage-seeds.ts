@@ -1,6 +1,6 @@
 /**
- * For each sabotage that few worlds show, the seed of one that does. It is tried first, which saves the search. If it no longer
- * shows the sabotage, the search goes on and prints another seed.
+ * For each sabotage that is detected in few worlds, the seed of one such world. It is tried first, which avoids a search. If the
+ * sabotage is no longer detected there, the search continues and prints another seed.
  */
 export const sabotageSeeds: Readonly<Record<string, number>> = {
   "acknowledged-alone": 390,

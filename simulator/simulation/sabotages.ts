@@ -176,7 +176,7 @@ function forgetWaiting({ delivery }: CoreState): void {
   for (const stream of delivery.streams.values()) {
     const { acknowledged, queue } = stream;
     const previousCommit = acknowledged?.commit ?? "";
-    // Replace only messages behind the front, which have not left yet. Do not replace them again in the next turn.
+    // Replace only messages behind the queue head, which have not been sent yet. Do not replace them again in the next turn.
     for (const [index, it] of queue.entries())
       if (index > 0 && it.previousCommit !== previousCommit)
         changeStream(stream, { queue: stream.queue.with(index, { ...it, previousCommit }) });
@@ -189,7 +189,7 @@ function unparkSoon({ delivery }: CoreState, latestMs: number): void {
       changeStream(stream, { head: { ...stream.head, notBeforeMs: latestMs } });
 }
 
-/** Throws on access to a field that only the judgement reads. */
+/** Throws on access to a field that only the evaluation reads. */
 function unjudgeable(record: GitRepoRecord): GitRepoRecord {
   return Object.defineProperty({ ...record }, "pollingCommit", {
     get: () => {

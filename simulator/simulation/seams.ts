@@ -18,20 +18,20 @@ export interface Seams {
   readonly store: (store: DeliveryStore) => DeliveryStore;
   readonly host: (host: RepositoryHost) => RepositoryHost;
   readonly io: (io: Io, send: Send) => Io;
-  /** Carries out a webhook request that its receiver accepts, and gives the answer. That may still be lost. */
+  /** Handles a webhook request that its receiver accepts, and returns the response. The response may still be lost. */
   readonly receiver: (request: HttpRequest) => HttpResponse;
   /** Sabotages damage the state here, because the engine reads the clock before each step of the core. */
   readonly clock: (clock: Clock, state: CoreState) => Clock;
   readonly notification: (object: unknown) => unknown;
   /** The changes of Fleet's objects that reach the product. */
   readonly fleet: (change: FleetChange) => FleetChange;
-  /** The inputs of a second tenant that come with one of the world's own. */
+  /** The inputs of a second tenant that accompany one of the world's own inputs. */
   readonly beside: (input: CoreInput) => readonly CoreInput[];
-  /** A process's memory of GitHub's rate limits. */
+  /** A process's record of GitHub's rate limits. */
   readonly rates: (rates: RememberedRates) => RememberedRates;
   /** A replica's client for its Lease. */
   readonly lease: (client: LeaseClient) => LeaseClient;
-  /** How a process learns that its lease is gone. */
+  /** The signal that notifies a process that it has lost its Lease. */
   readonly held: (held: AbortSignal) => AbortSignal;
   /** The Deliveries that a process loads at its start. */
   readonly loaded: (documents: readonly DeliveryDocument[]) => readonly DeliveryDocument[];

@@ -24,17 +24,17 @@ interface TenantWorld {
   readonly server: TenantServer;
 }
 
-/** True if the world is played a second time, with a second tenant. */
+/** True if the world is run a second time, with a second tenant. */
 export function hasTenantWorld(seed: number): boolean {
   return seed % 50 === 7 && shardsOf(seed).length === 1;
 }
 
 /**
- * Plays the world of `alone` again beside a second tenant, and compares them.
+ * Runs the world of `alone` again with a second tenant, and compares the two runs.
  *
- * Any busy namespace shifts a few moments that the process has only once: the pass over the Notifications' status, and the end of
- * a shutdown. The faults then hit other requests. So a difference counts only if it is also one from a control, in which the same
- * tenant has its repositories on another host.
+ * Any busy namespace shifts the time of a few process-wide events: the update of the Notifications' status, and the end of a
+ * shutdown. The faults then hit other requests. So a difference counts only if the run also differs from a control run, in which
+ * the same tenant has its repositories on another host.
  */
 export async function judgeWithTenant(
   alone: SimulatedWorld,
@@ -48,8 +48,8 @@ export async function judgeWithTenant(
 }
 
 /**
- * Plays the seed's story and faults until `endMs`, beside another namespace that has a twin of each of Fleet's objects and a git
- * server of its own. Nothing that this tenant does draws a fault or enters the ledger.
+ * Runs the seed's story and faults until `endMs`, together with another namespace that has a copy of each Fleet object and its
+ * own git server. Nothing that this tenant does draws a fault or is recorded in the ledger.
  */
 export async function playWithTenant({ seams = noSeams, host = sharedHost, ...options }: TenantOptions): Promise<TenantWorld> {
   const server = new TenantServer(new Dice(options.seed).fork("tenant").pick(manners), host);
@@ -78,7 +78,7 @@ function inputsOfTenant(input: CoreInput, host: string): readonly CoreInput[] {
   return [{ kind: "fleet", change: twin }];
 }
 
-/** The tenant's `apiUrl` has the name of the repositories' host, and another port. */
+/** The tenant's `apiUrl` has the same hostname as the repositories, but another port. */
 function notificationFor(host: string): unknown {
   const gitlab = { apiUrl: `https://${host}:8443`, auth: { tokenSecretRef: { name: "git", key: "token" } }, commitStatus: {} };
   const destinations = [

@@ -2,7 +2,7 @@ import { shardLabel } from "../world/shard-label.ts";
 import type { Scene } from "./git-acts.ts";
 import type { GitRepoOfWorld, SimulatedWorld } from "./simulated-world.ts";
 
-/** The name of the shard in which a GitRepo is made. */
+/** The name of the shard in which a GitRepo is created. */
 export function dealt({ shards, gitRepos, given }: SimulatedWorld, gitRepo: GitRepoOfWorld): string {
   return given.get(gitRepo.name)?.shard ?? shards[gitRepos.indexOf(gitRepo) % shards.length]?.name ?? "";
 }
@@ -18,7 +18,7 @@ export function moveGitRepo({ world, dice, gitRepo }: Scene): void {
   const to = dice.pick(world.shards).name;
   world.isDisturbed = true;
   world.given.set(name, { shard: to, ms: world.nowMs });
-  // The new shard does not know of earlier refusals, so it may repeat those requests.
+  // The new shard has no record of earlier rejections, so it may repeat those requests.
   world.gitHub.refusals.forget();
   world.tell(`${name} is given to shard "${to}"`);
   world.fleet.changeGitRepo(name, { labels: shardLabels(to) });

@@ -5,7 +5,7 @@ export function shardsOf(seed: number): readonly string[] {
   return new Dice(seed).fork("shards").chance(0.06) ? ["", "b"] : [""];
 }
 
-/** The shard to which a GitRepo was given last, and when. */
+/** The shard to which a GitRepo was last assigned, and when. */
 export interface Given {
   readonly shard: string;
   readonly ms: number;

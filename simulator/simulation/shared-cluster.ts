@@ -27,7 +27,7 @@ export interface SharedSetting {
   readonly word: PrivateWord;
   readonly grants: readonly RepositoryGrant[];
   readonly secret: (reference: SecretReference, send: Send) => string;
-  /** Answers a webhook. `seen` is the part of the request that counts as the output of the GitRepo's namespace. */
+  /** Responds to a webhook. `seen` is the part of the request that counts as the output of the GitRepo's namespace. */
   readonly receive: (request: HttpRequest, send: Send) => { readonly seen: unknown; readonly answer: Promise<HttpResponse> };
 }
 
@@ -38,7 +38,7 @@ export class SharedCluster {
   readonly repository: PrivateRepository;
   readonly engine: Engine;
   readonly #requests: Output[] = [];
-  /** The last state of what is stored or shown, by its place. */
+  /** The last state of everything that is stored or shown, by location. */
   readonly #shown = new Map<string, Output>();
   readonly #histories = new Map<string, StoredHistory>();
   readonly #fleets: Fleet[] = [];
@@ -47,7 +47,7 @@ export class SharedCluster {
   constructor(setting: SharedSetting) {
     const { word, grants } = setting;
     this.git = gitWith(`error ${word}`);
-    // The account is the platform's, whoever causes the request.
+    // The request uses the platform's account, whoever causes it.
     this.repository = new PrivateRepository(word, (it) => this.#note(platformNamespace, "git host", it));
     const state = newCoreState({ shard: "", repositoryPolicy: createRepositoryPolicy(grants) });
     this.engine = new Engine({ state, clock: this.clock, actor: this.#actor(setting), schedule: (it) => this.#turns.push(it) });
@@ -81,7 +81,10 @@ export class SharedCluster {
     return { fleet, objects };
   }
 
-  /** With the namespace "", a ClusterNotification. `saved` is the spec that an earlier process has left in its status. */
+  /**
+   * Applies a Notification, or a ClusterNotification if the namespace is "". `saved` is the spec that an earlier process stored
+   * in its status.
+   */
   notify({ namespace, name }: { namespace: string; name: string }, spec: object, saved?: object): void {
     const kind = namespace === "" ? "ClusterNotification" : "Notification";
     const identity = { name, ...(namespace !== "" && { namespace }) };
@@ -91,12 +94,12 @@ export class SharedCluster {
     this.engine.feed({ kind: "notification", change: { kind: "put", object: { apiVersion, kind, metadata, spec, status } } });
   }
 
-  /** Acts this long after the start. */
+  /** Runs `act` this long after the start. */
   at(afterMs: number, act: () => void): void {
     this.clock.wakeAt(startMs + afterMs, act);
   }
 
-  /** Lets time pass until this long after the start, and ends the process. */
+  /** Advances the time until this long after the start, and stops the process. */
   async run(afterMs: number): Promise<void> {
     const { clock } = this;
     while (clock.now() < startMs + afterMs) {

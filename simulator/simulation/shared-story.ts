@@ -15,12 +15,12 @@ export const tenantNamespace = "team-a";
 const repo = "https://github.com/acme/shop";
 const spellings = [repo, `${repo}.git`, "git@github.com:Acme/Shop.git", "ssh://git@ssh.github.com:443/acme/shop"];
 const pollingIntervalMs = 60_000;
-/** The time from one commit to the next. Two polls fit in, which confirm a commit. */
+/** The time from one commit to the next. It is long enough for two polls, which confirm a commit. */
 const roundMs = 150_000;
 
 const overriding = { overrides: "all" };
 const both = { gitRepos: { names: ["pinned", "joined"] } };
-/** An override that changes nothing. It must not bring back a secret that another level has lost. */
+/** An override that changes nothing. It must not restore a secret that was dropped at another level. */
 const harmless = { ...overriding, destinations: ["chat", "pager"].map((name) => ({ name, order: "latest" })) };
 
 /** The tenant's overrides, by their names. */
@@ -32,25 +32,28 @@ export const layouts = {
 };
 
 export interface Tenant {
-  /** Of its Notification, which overrides the ClusterNotification. */
+  /** The spec of the tenant's Notification, which overrides the ClusterNotification. */
   readonly spec: DrawnSpec;
-  /** Where `spec` stands, and which further overrides the tenant has. By default it has the ClusterNotification's name. */
+  /**
+   * Which override contains `spec`, and which other overrides the tenant has. By default the override has the
+   * ClusterNotification's name.
+   */
   readonly layout?: keyof typeof layouts;
   readonly repo: string;
   /** False if its Fleet has no credentials for the repository. */
   readonly canClone: boolean;
-  /** True if it writes a BundleDeployment with the labels of the platform's. */
+  /** True if the tenant writes a BundleDeployment with the same labels as the platform's BundleDeployment. */
   readonly imitates: boolean;
-  /** What it gets for a request that it has shaped. */
+  /** The response to a request that the tenant has defined or changed. */
   readonly answer: 204 | 429 | 500 | "none";
   readonly grants: readonly RepositoryGrant[];
-  /** True if its overrides are invalid by now, so that only their statuses have the valid specs. */
+  /** True if the tenant's overrides are now invalid, so that the valid specs remain only in their statuses. */
   readonly isEditedBadly?: boolean;
-  /** The spec of a further override, which has no status yet. */
+  /** The spec of an additional override, which has no status yet. */
   readonly newOverride?: object;
 }
 
-/** The seed chooses the field that the tenant sets: each once in `specFields.length` seeds in a row. */
+/** The seed selects the field that the tenant sets. Each field is selected once in `specFields.length` consecutive seeds. */
 export function drawTenant(seed: number): Tenant {
   const dice = new Dice(seed).fork("tenant");
   const field = specFields[seed % specFields.length] ?? [];
@@ -70,7 +73,7 @@ export function drawTenant(seed: number): Tenant {
 export const secretRef = (name: string) => ({ namespace: "signalman", name, key: "value" });
 const timing = { settle: "5s", errorGrace: "10s" };
 
-/** Each kind of a webhook's secrets is in one of these. */
+/** Together, these destinations use every kind of webhook secret. */
 const platformSpec = {
   timing,
   destinations: [
@@ -105,8 +108,8 @@ interface SharedStory {
 }
 
 /**
- * The platform deploys three commits of its private repository, of which the last fails. The tenant deploys the same, each a
- * little earlier or later, so that it both asks first and finds answers in the cache.
+ * The platform deploys three commits of its private repository, of which the last fails. The tenant deploys the same commits,
+ * each a little earlier or later, so that it sometimes queries first and sometimes finds results in the cache.
  */
 export async function playShared({ word, tenant, platform = platformSpec, onSecret }: SharedStory): Promise<SharedCluster> {
   const cluster: SharedCluster = new SharedCluster({
@@ -136,7 +139,7 @@ export async function playShared({ word, tenant, platform = platformSpec, onSecr
   return cluster;
 }
 
-/** Its GitRepos: one that is pinned, and one that looks like another stage of the platform's app. */
+/** The tenant has two GitRepos: one that is pinned, and one that looks like another stage of the platform's app. */
 function addTenant(cluster: SharedCluster, { tenant, word }: { tenant: Tenant; word: PrivateWord }): void {
   const namespace = tenantNamespace;
   const git = gitWith("the tenant's error");
@@ -145,7 +148,8 @@ function addTenant(cluster: SharedCluster, { tenant, word }: { tenant: Tenant; w
   };
   const { fleet, objects } = cluster.addFleet(namespace, tenant.canClone ? git : { head: refuse, tree: () => null });
   const overrides: Record<string, object> = layouts[tenant.layout ?? "sameName"](tenant.spec);
-  // Each spec is given as saved. As a new one it would be rejected if it leaves a destination incomplete, and would test nothing.
+  // Each spec is passed as already saved. A new spec that leaves a destination incomplete would be rejected, and would test
+  // nothing.
   for (const [name, spec] of Object.entries(overrides))
     cluster.notify({ namespace, name }, tenant.isEditedBadly === true ? { timing: { settle: "soon" } } : spec, spec);
   if (tenant.newOverride !== undefined)
@@ -184,7 +188,7 @@ function receive(
   if (tenant === null || send.message.gitRepo.namespace !== tenantNamespace) return { seen: request, answer };
   // The platform sends this one to its own receiver, with its own secrets. The tenant may still read it in a chat.
   if (isAsPlatformWrote(send, tenant.spec)) return { seen: request.body, answer };
-  // The tenant's log must show all that it learns, so it is never refused.
+  // The tenant's log must show all data that the tenant receives, so its requests are never rejected.
   if (tenant.answer === 204 || send.rule.destination === "log") return { seen: request, answer };
   if (tenant.answer !== "none")
     return { seen: request, answer: Promise.resolve({ status: tenant.answer, headers: { "retry-after": "600" }, body: "" }) };
@@ -196,7 +200,10 @@ function receive(
   };
 }
 
-/** The fields by which a tenant chooses when a message is sent. A change of any other, also a future one, makes the request the tenant's. */
+/**
+ * The fields with which a tenant chooses when a message is sent. A change to any other field, including a future one, makes the
+ * request the tenant's own.
+ */
 const fieldsOfWhen = new Set(["name", "events", "when", "suspend", "unchanged", "untargeted", "order"]);
 
 function isAsPlatformWrote({ rule }: Send, { destinations, targets = [] }: DrawnSpec): boolean {
@@ -207,7 +214,7 @@ function isAsPlatformWrote({ rule }: Send, { destinations, targets = [] }: Drawn
   return rule.notification.kind === "ClusterNotification" && others.every((it) => repeats(it, inherited));
 }
 
-/** True if every value in `written` is the one that `inherited` has there. */
+/** True if every value in `written` equals the value at the same path in `inherited`. */
 function repeats(written: unknown, inherited: unknown): boolean {
   if (typeof written !== "object" || written === null || typeof inherited !== "object" || inherited === null)
     return written === inherited;

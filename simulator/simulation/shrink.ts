@@ -3,8 +3,8 @@ import { storyOf } from "./play.ts";
 import type { Seams } from "./seams.ts";
 
 /**
- * Removes acts from a story one by one, as long as the same promise is still broken. Returns the indexes of the needed acts.
- * Plays one world per act.
+ * Removes acts from a story one by one, as long as the same promise is still broken. Returns the indexes of the needed acts. Runs
+ * one world per act.
  */
 export async function shrink({
   seed,

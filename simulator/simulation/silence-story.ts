@@ -1,14 +1,14 @@
 import type { Act } from "./act.ts";
 import { Dice } from "./dice.ts";
 
-/** The share of worlds in which an agent goes silent after an error. */
+/** The fraction of worlds in which an agent goes offline after an error. */
 const share = 0.04;
-/** Usually long enough for the commit to be polled and refused. */
+/** Usually long enough for the commit to be polled and rejected. */
 const refusedMs: readonly [leastMs: number, mostMs: number] = [75_000, 100_000];
 /** Long enough for the fix to reach the other clusters, and for every `errorGrace` to pass. */
 const silentMs: readonly [leastMs: number, mostMs: number] = [140_000, 200_000];
 
-/** Extra acts after a story: a cluster refuses a commit, goes offline, and returns after the fix is pushed. Usually empty. */
+/** Extra acts after a story: a cluster rejects a commit, goes offline, and returns after the fix is pushed. Usually empty. */
 export function silenceStory(seed: number, lastMs: number): readonly Act[] {
   const dice = new Dice(seed).fork("silence");
   if (!dice.chance(share)) return [];

@@ -20,9 +20,9 @@ export class SimulatedAccess {
   #rotations = 1;
   /** The token that the receiver accepts. It is rotated together with the Secret. */
   #token = "token-1";
-  /** True while the receivers answer 410. */
+  /** True while the receivers respond with 410. */
   isReceiverGone = false;
-  /** True once a request was refused. Its message or question is parked and retried hourly. */
+  /** True once a request was rejected. Its message or query is parked and retried hourly. */
   hasParked = false;
   /** True once the product tried to read the Secret while it was missing. */
   isMissed = false;

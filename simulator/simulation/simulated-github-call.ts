@@ -28,7 +28,7 @@ export function answer(status: number, data: unknown, headers: Readonly<Record<s
   return { status, headers, data };
 }
 
-/** The page that was asked for. */
+/** The requested page. */
 export function pageOf<Entry>(entries: readonly Entry[], query: URLSearchParams): readonly Entry[] {
   const perPage = Number(query.get("per_page") ?? "30");
   const page = Number(query.get("page") ?? "1");

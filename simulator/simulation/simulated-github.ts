@@ -48,11 +48,11 @@ export class SimulatedGitHub {
   readonly refusals = new SimulatedRefusals();
   readonly #isKnown: (repository: string, sha: string) => boolean;
   #lastId = 0;
-  /** Attempts to edit other users' comments, which GitHub refused. */
+  /** Attempts to edit other users' comments, which GitHub rejected. */
   readonly trespasses: { readonly ms: number; readonly repository: string; readonly number: number; readonly login: string }[] =
     [];
 
-  /** `isKnown`: whether GitHub knows a commit by now. */
+  /** `isKnown`: whether GitHub's API shows a commit yet. */
   constructor(isKnown: (repository: string, sha: string) => boolean = () => true) {
     this.#isKnown = isKnown;
   }
@@ -78,7 +78,7 @@ export class SimulatedGitHub {
     return [...this.#checkRuns.all().map((it) => ({ ...it, made: String(it.round) })), ...this.#deployments.all()];
   }
 
-  /** Our own comments of each pull request. */
+  /** The product's own comments on each pull request. */
   comments(): readonly { repository: string; number: number; bodies: readonly string[] }[] {
     return [...this.#lists].flatMap(([key, entries]) => {
       const [list, repository = "", number] = key.split(" ");
@@ -146,7 +146,7 @@ export class SimulatedGitHub {
     return await new Promise((resolve) => options.life.onItsWay(afterMs, () => resolve(arrive())));
   }
 
-  /** null if the request names no commit, or one that GitHub knows. */
+  /** null if the request names no commit, or a commit that GitHub's API shows. */
   #unknownCommit({ method, path, body }: Call): Answer | null {
     const [, repository = "", rest = ""] = /^\/repos\/acme\/([^/]+)\/(.*)$/.exec(path) ?? [];
     const named =
@@ -246,7 +246,7 @@ function dispatched({ client_payload: payload }: Call["body"]): Omit<Hook, keyof
   };
 }
 
-/** GitHub's answer to a caller that lacks the permission (403) or may not see the repository (404). */
+/** GitHub's response to a caller that does not have the permission (403) or may not see the repository (404). */
 function denialOf(fault: Fault | null): Answer | null {
   if (fault === "forbidden") return answer(403, { message: "Resource not accessible by integration" });
   return fault === "missing" ? answer(404, { message: "Not Found" }) : null;

@@ -35,13 +35,13 @@ type Unavailable = Extract<Awaited<ReturnType<RepositoryHost["relation"]>>, { ki
 
 type Drawing = "draw" | "outageAt";
 
-/** After this time a process has forgotten a range, and may need it anew. */
+/** After this time a process has evicted a range from its cache, and may need to query it again. */
 const furtherLooksMs = 3_600_000;
 
-/** GitHub's answers about history for one process. They are always true, but may be late or missing. */
+/** GitHub's responses to one process's history queries. They are always correct, but may be late or missing. */
 export class SimulatedHost implements RepositoryHost {
   readonly #options: HostOptions;
-  /** When each range was answered. */
+  /** When the result for each range was returned. */
   readonly #answeredMs = new Map<string, number>();
 
   constructor(options: HostOptions) {
@@ -54,7 +54,7 @@ export class SimulatedHost implements RepositoryHost {
 
   async pullRequests(question: Range): ReturnType<RepositoryHost["pullRequests"]> {
     const key = JSON.stringify(question);
-    // Nothing waits for a further look at a range, so it is not in the timeline. It meets only outages.
+    // Nothing waits for a repeated query of a range, so it is not recorded in the timeline. Only outages affect it.
     if ((this.#answeredMs.get(key) ?? -Infinity) > this.#options.now() - furtherLooksMs)
       return await this.#pullRequests(question, "outageAt");
     const answer = await this.#noted("pullRequests", question, async () => await this.#pullRequests(question, "draw"));
@@ -141,7 +141,7 @@ export class SimulatedHost implements RepositoryHost {
     return { kind: this.#knows(repository, question.commit) ? "commit" : "commitNotKnown" };
   }
 
-  /** null if GitHub answers. */
+  /** null if GitHub responds normally. */
   async #ask(kind: keyof RepositoryHost, drawing: Drawing = "draw"): Promise<Unavailable | null> {
     const { asker } = this.#options;
     const { status, headers } = await askConsiderately(asker, {
@@ -178,7 +178,10 @@ export class SimulatedHost implements RepositoryHost {
   }
 }
 
-/** Pull requests are merged only by merge commits here, and picked as a whole. test/e2e/contract has the other ways. */
+/**
+ * Here, pull requests are merged only by merge commits, and are cherry-picked as a whole. test/e2e/contract covers the other
+ * methods.
+ */
 function historyOf(repository: RepositoryTruth): CommitSource {
   const described = (sha: string) => {
     const { parents, message = "", pullRequest } = repository.commit(sha);

@@ -29,7 +29,7 @@ export class SimulatedLease {
       if (now() < cutUntilMs) return await life.hang(signal);
       if (fault === "unavailable") throw new KubernetesError({ status: 503, reason: "ServiceUnavailable", message: "503" });
       if (fault === "slow") await life.sleep(faults.slownessMs());
-      // The request takes effect even if the caller has given up. That caller gets no answer.
+      // The request takes effect even if the caller has given up. That caller gets no response.
       const answer = work();
       if (fault === "lost" || signal.aborted) return await life.hang(signal);
       return answer;
@@ -56,8 +56,9 @@ export class SimulatedLease {
   }
 
   /**
-   * Deletes the Lease by hand; false if there is none. A replica that never saw this Lease cannot know of its holder, so a single
-   * sender is not guaranteed (docs/reference/guarantees-in-detail.md). Its reads therefore fail until the holder must have noticed.
+   * Deletes the Lease by hand; false if there is none. A replica that never saw this Lease cannot detect its holder, so a single
+   * sender is not guaranteed (docs/reference/guarantees-in-detail.md). That replica's reads therefore fail until the holder must
+   * have detected the deletion.
    */
   remove(nowMs: number): boolean {
     const wasThere = this.#stored !== null;

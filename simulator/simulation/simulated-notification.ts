@@ -35,7 +35,7 @@ export const recommendedDestinations = [
   { name: "history", history: {} },
 ] as const;
 
-/** The Notification of a world: every destination there is, both orders, and timings that differ from world to world. */
+/** The Notification of a world: every kind of destination, both orders, and timings that differ from world to world. */
 export function simulatedNotification(
   dice: Dice,
   {

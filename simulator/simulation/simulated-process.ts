@@ -123,7 +123,7 @@ function ioOf(
   { stream, rule, message }: Send,
 ): Io {
   const options = { life, faults, ledger, access, now: () => clock.now(), sinceMs: staleSinceMs() };
-  // Refusals are kept per account, because GitHub may refuse one account and allow another.
+  // Rejections are recorded per account, because GitHub may deny one account and allow another.
   const as = rule.account === null ? "" : ` as ${getAccountKey(rule.account)}`;
   const ask = gitHub.askOf({ ...options, stream, about: `${message.event} ${getRunningCommit(message)}${as}` });
   askOfMessage.enterWith(async (call) => await askConsiderately(asker, { isQuestion: false, send: async () => await ask(call) }));

@@ -70,13 +70,13 @@ export class SimulatedReplica {
     });
   }
 
-  /** SIGTERM: the lease is given back. */
+  /** SIGTERM: the Lease is released. */
   async stop(): Promise<void> {
     await this.#lease?.stop();
     this.#life?.end();
   }
 
-  /** Killed with -9: the lease is not given back. */
+  /** Killed with -9: the Lease is not released. */
   die(why: string): void {
     this.#life?.die(why);
   }

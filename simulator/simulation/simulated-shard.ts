@@ -44,7 +44,7 @@ export class SimulatedShard {
   readonly name: string;
   process: SimulatedProcess | null = null;
   deaths = 0;
-  /** The spans in which a process was active, oldest first. `toMs` is Infinity for the current one. */
+  /** The intervals in which a process was active, oldest first. `toMs` is Infinity for the current one. */
   readonly terms: { readonly fromMs: number; toMs: number }[] = [];
   readonly watch: SimulatedWatch;
   readonly #options: ShardOptions;

@@ -17,7 +17,7 @@ export function simulatedSpan(
   let cancel: (() => void) | undefined;
   const report = () => {
     dueMs = Infinity;
-    // The watches of a process that stops have ended.
+    // A process that is shutting down has already stopped its watches.
     if (watch.deliver !== deliver) return;
     const skewMs = machine.now() - clock.now();
     engine.feed({ kind: "watched", span: { fromMs: watch.listedMs + skewMs, untilMs: watch.staleSinceMs() + skewMs } });

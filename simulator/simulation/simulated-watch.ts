@@ -29,7 +29,7 @@ export class SimulatedWatch {
   readonly #pending = new Map<string, Pending[]>();
   readonly #relistDice: Dice;
   readonly #repeatDice: Dice;
-  /** The uids of the objects that the process currently knows. */
+  /** The uids of the objects that are currently in the process's cache. */
   readonly #told = new Set<string>();
   readonly #options: WatchOptions;
   /** Receives the changes; replaced for each process. */
@@ -48,7 +48,7 @@ export class SimulatedWatch {
     this.#repeatDice = options.dice.fork("repeat");
   }
 
-  /** Returns the initial list for a new process, and drops the changes that were on their way to the former process. */
+  /** Returns the initial list for a new process, and drops the changes that were in flight to the previous process. */
   begin(listed: readonly RecordChange[]): readonly FleetChange[] {
     this.#pending.clear();
     this.#told.clear();

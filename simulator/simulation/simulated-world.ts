@@ -68,7 +68,7 @@ export class SimulatedWorld {
   readonly team: NotificationOfWorld | null;
   /** The maximum clock skew in the product's timestamps. */
   readonly skewMs: number;
-  /** A watch that is cut is back after this time at most. */
+  /** The maximum time until an interrupted watch reconnects. */
   readonly staleMaxMs = 21_000;
   /** fleet-timings.ts, agentNotices. */
   readonly unseenMs = 5_500;
@@ -79,7 +79,7 @@ export class SimulatedWorld {
   readonly offline = new Set<string>();
   /** When the faults ended; Infinity if they have not. */
   calmSinceMs = Infinity;
-  /** When a bundle last became unhealthy or drifted. Its cluster must not go offline before the agent has noticed. */
+  /** When a bundle last became unhealthy or drifted. Its cluster must not go offline before the agent has detected that. */
   hurtMs = -Infinity;
   /** When an engine was stopped for being in a busy loop; Infinity if none was. */
   restlessMs = Infinity;
@@ -200,7 +200,7 @@ export class SimulatedWorld {
   /** Changes one destination or the timing of a Notification. */
   rewriteNotification(notification: NotificationOfWorld, rewriting: Rewriting): void {
     notification.rewrite(rewriting, this.nowMs);
-    // A destination that is added has reported nothing yet, so this is its first sight.
+    // A newly added destination has reported nothing yet, so this is its initial observation.
     if ("change" in rewriting && rewriting.change.isThere === true) this.#look("destination", notification.name);
     this.#feed(notification);
   }
@@ -247,7 +247,7 @@ export class SimulatedWorld {
 
   /** True if a timer fired. Otherwise the product has nothing to do. */
   #moveTo(ms: number): boolean {
-    // A refused request may be retried for another commit, and also when the former commit returns.
+    // A rejected request may be retried for another commit, and also when the previous commit returns.
     if (this.wanted.look(this.gitRepos, this.nowMs)) this.gitHub.refusals.forget();
     const span = ms - (ms % 10_000);
     this.steps.set(span, (this.steps.get(span) ?? 0) + 1);

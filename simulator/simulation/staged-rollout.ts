@@ -4,7 +4,7 @@ import { Dice } from "./dice.ts";
 import { isDividedWorld } from "./is-divided-world.ts";
 import { stages } from "./simulated-notification.ts";
 
-/** A partition holds later ones back only if two of its clusters are behind. So a staged world needs two pairs of clusters. */
+/** A partition blocks later ones only if two of its clusters are behind. So a staged world needs two pairs of clusters. */
 export const stagedClustersMin = 4;
 
 const partitions: readonly NamedPartition[] = [
@@ -13,7 +13,10 @@ const partitions: readonly NamedPartition[] = [
   { name: "rest", maxUnavailable: 1, selector: { key: "stage", operator: "NotIn", values: stages } },
 ];
 
-/** The `rolloutStrategy` of this seed's world; undefined for most worlds, which also have no commits of values. */
+/**
+ * The `rolloutStrategy` of this seed's world. It is undefined for most worlds, which also have no commits that change Helm
+ * values.
+ */
 export function stagedRollout(seed: number): RolloutStrategy | undefined {
   const dice = new Dice(seed).fork("strategy");
   const isDivided = isDividedWorld(seed);

@@ -1,11 +1,11 @@
 import type { Act } from "./act.ts";
 import { Dice } from "./dice.ts";
 
-/** The share of worlds in which a pull request is deployed and rolled back. Random acts rarely do that. */
+/** The fraction of worlds in which a pull request is deployed and rolled back. Random acts rarely do that. */
 const share = 0.04;
 /** Usually long enough for the merge to be polled, deployed and reported. */
 const deployedMs: readonly [leastMs: number, mostMs: number] = [90_000, 180_000];
-/** The share of these worlds in which the process dies before the rollback, so the next process must find the comment. */
+/** The fraction of these worlds in which the process dies before the rollback, so the next process must find the comment. */
 const deathShare = 0.6;
 
 /** Extra acts after a story: a pull request is merged, then its GitRepo is pinned to a recent commit. Usually empty. */

@@ -13,7 +13,7 @@ export interface StoreOptions {
   readonly shard: string;
 }
 
-/** The version of each Delivery, as one process knows it. A write names the version that it replaces. */
+/** The version of each Delivery, as one process last saw it. A write names the version that it replaces. */
 type Versions = Map<string, number>;
 
 interface Write {
@@ -74,7 +74,7 @@ export class StoredDeliveries {
     };
   }
 
-  /** A shard judges a moved GitRepo only after this read. So the read is the first sight of any unreported state. */
+  /** A shard evaluates a moved GitRepo only after this read. So the read is the initial observation of any unreported state. */
   async #readOthers({ life, faults, shard, ledger, now }: StoreOptions): Promise<readonly DeliveryDocument[]> {
     await life.goOn();
     const fault = faults.draw("list");
@@ -108,7 +108,7 @@ export class StoredDeliveries {
     }
     const answer = this.#put(options, known, write);
     if (fault === "killAfter") return await life.dieHere("after a save");
-    // After a lost answer, the real store recognises its own write when it reads it back (kubernetes/delivery-store.ts).
+    // After a lost response, the real store recognises its own write when it reads it back (kubernetes/delivery-store.ts).
     return fault === "lost" && answer.kind === "saved" ? { kind: "failed", reason: "no answer" } : answer;
   }
 

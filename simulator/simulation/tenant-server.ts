@@ -10,10 +10,10 @@ type Manner = (typeof manners)[number];
 const slowMs = 600_000;
 const limitedMs = 3_000_000;
 
-/** The git server of the second tenant. It takes no writes, and none of its answers about history is of use. */
+/** The git server of the second tenant. It rejects all writes, and never returns a usable result for a history query. */
 export class TenantServer {
   readonly manner: Manner;
-  /** The number of questions that it got. */
+  /** The number of queries that it received. */
   asked = 0;
   /** The events that the tenant has tried to send. */
   readonly events = new Set<string>();
@@ -27,7 +27,7 @@ export class TenantServer {
     this.manner = manner;
   }
 
-  /** Answers each question that would be sent to the tenant's account, and leaves the others to `host`. */
+  /** Handles each query that would be sent to the tenant's account, and passes the others to `host`. */
   before(host: RepositoryHost): RepositoryHost {
     return {
       relation: (question, signal) => {
@@ -61,7 +61,7 @@ export class TenantServer {
     };
   }
 
-  /** The tenant's webhook arrives, and its statuses do not. */
+  /** The tenant's webhook is delivered, but its statuses are not. */
   io(io: Io, event: string): Io {
     this.events.add(event);
     const reason = "the tenant's server takes no writes";
@@ -76,7 +76,7 @@ export class TenantServer {
     };
   }
 
-  /** null if the question is not the tenant's. Without a GitRepo the tenant has no account, and nobody answers it. */
+  /** null if the query is not the tenant's. Without a GitRepo the tenant has no account, so no server handles the query. */
   #answer<const Lie>({ repository, accounts = [], tenant }: HostQuery, lie: Lie): Promise<Lie | HostQueryResult<never>> | null {
     if (accounts.some(({ credentials }) => credentials.kind === "token" && credentials.token.namespace === tenantNamespace))
       return this.#inItsManner(lie);

@@ -5,11 +5,11 @@ export interface CommitContent {
   readonly sha: string;
   readonly parents: readonly string[];
   readonly tree: FleetTree;
-  /** Set if its files lie in other folders than the bundles that they change, as a shared values file does. */
+  /** Set if the commit's files are outside the folders of the bundles that they change, as a shared values file is. */
   readonly folders?: readonly string[] | undefined;
-  /** The commit that it is a cherry-pick of. */
+  /** The commit from which this commit was cherry-picked. */
   readonly picked?: string | undefined;
-  /** The commit of whose lines it replaces one. */
+  /** The commit that added a line which this commit replaces. */
   readonly overwritten?: string | undefined;
 }
 

@@ -10,7 +10,7 @@ interface Held {
   readonly targets: readonly string[];
 }
 
-/** The state of a tree on a GitRepo's clusters, during one time span. */
+/** The state of a tree on a GitRepo's clusters, during one time interval. */
 export interface Spell {
   readonly fromMs: number;
   /** Infinity while the state lasts. */
@@ -31,12 +31,12 @@ interface Looked {
   readonly stages?: ReadonlyMap<string, string>;
 }
 
-/** What a success says that the clusters run. */
+/** What the clusters run according to a reported success. */
 interface Running {
   readonly gitRepo: string;
   readonly tree: FleetTree;
   readonly target?: string;
-  /** The paths of the bundles that count; by default all. A bundle that the tree lacks must be gone. */
+  /** The paths of the bundles that count; by default all. A bundle that is not in the tree must have been removed. */
   readonly apps?: readonly string[] | undefined;
   readonly leftOut?: number;
 }
@@ -46,12 +46,12 @@ export class TruthTimeline {
   readonly #held = new Map<string, Held[]>();
   /** When the content last changed. */
   lastMs = -Infinity;
-  /** How many offline clusters a success may leave out. */
+  /** How many offline clusters a success may exclude. */
   maxOffline = 0;
-  /** When something other than a commit may have given a cluster work. */
+  /** The times at which something other than a commit may have caused a redeployment on a cluster. */
   readonly redeployedMs: number[] = [];
 
-  /** Looks at the clusters after something may have changed. */
+  /** Records the state of the clusters after something may have changed. */
   look(fleet: Fleet, { gitRepos, offline, stages }: Looked, nowMs: number): void {
     for (const name of gitRepos) {
       // A missing GitRepo was deleted, or is not created yet.
@@ -68,7 +68,7 @@ export class TruthTimeline {
   }
 
   /**
-   * True if the bundles of the cluster with this index satisfied `isSo` at some moment of the span. Each bundle is given as
+   * True if the bundles of the cluster with this index satisfied `isSo` at some time in the interval. Each bundle is given as
    * `path=manifest`, followed by its problems.
    */
   heldOn(
@@ -113,8 +113,8 @@ export class TruthTimeline {
   }
 
   /**
-   * True if every cluster (of `target`, if given) ran this tree, healthy and unchanged, at some moment of the span (inclusive).
-   * `leftOut`: how many offline clusters the success admits to leave out; by default all that `maxOffline` allows.
+   * True if every cluster (of `target`, if given) ran this tree, healthy and unchanged, at some time in the interval (inclusive).
+   * `leftOut`: how many offline clusters the success reports as excluded; by default all that `maxOffline` allows.
    */
   wasTrue(
     { gitRepo, tree, target, apps, leftOut = Infinity }: Running,
@@ -132,7 +132,7 @@ export class TruthTimeline {
   }
 }
 
-/** One cluster: what it runs, and what a tree wants it to run. */
+/** One cluster: what it runs, and what it should run according to a tree. */
 interface Line {
   readonly runs: string;
   readonly wanted: string;
@@ -158,7 +158,7 @@ function onlyOf(apps: Running["apps"], lines: readonly Line[]): readonly Line[] 
   return lines.map(({ runs, wanted }) => ({ runs: kept(runs), wanted: kept(wanted) }));
 }
 
-/** Leaves out the offline clusters that do not run the tree, unless there are more than `most`. */
+/** Excludes the offline clusters that do not run the tree, unless there are more than `most`. */
 function withoutAbsent(lines: readonly Line[], most: number): readonly Line[] {
   const kept = lines.filter((it) => !it.runs.startsWith(offlineMark) || clustersHold([it]));
   return lines.length - kept.length > most ? lines : kept;

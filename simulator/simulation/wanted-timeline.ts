@@ -1,6 +1,6 @@
 import type { GitRepoOfWorld } from "./world-setting.ts";
 
-/** A commit that a GitRepo was meant to run in a span. `toMs` is Infinity for the current one. */
+/** A commit that a GitRepo was meant to run in an interval. `toMs` is Infinity for the current one. */
 export interface Wanted {
   readonly sha: string;
   readonly fromMs: number;
@@ -47,7 +47,7 @@ export class WantedTimeline {
     return wanted.map(({ sha, fromMs }, index) => ({ sha, fromMs, toMs: wanted[index + 1]?.fromMs ?? Infinity }));
   }
 
-  /** True if the GitRepo was meant to run the commit at some moment of the span (inclusive). */
+  /** True if the GitRepo was meant to run the commit at some time in the interval (inclusive). */
   wasWanted(
     { gitRepo, sha }: { gitRepo: string; sha: string },
     [fromMs, toMs]: readonly [fromMs: number, toMs: number],
@@ -55,7 +55,7 @@ export class WantedTimeline {
     return this.#wantedIn(gitRepo, [fromMs, toMs]).includes(sha);
   }
 
-  /** True if the GitRepo was meant to run another commit at some moment of the span. */
+  /** True if the GitRepo was meant to run another commit at some time in the interval. */
   wasAnotherWanted({ gitRepo, sha }: { gitRepo: string; sha: string }, span: readonly [fromMs: number, toMs: number]): boolean {
     return this.#wantedIn(gitRepo, span).some((it) => it !== sha);
   }

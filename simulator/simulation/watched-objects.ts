@@ -22,7 +22,7 @@ export class WatchedObjects implements FleetObjects {
   readonly #nowMs: () => number;
   readonly #uidPrefix: string;
   #counter = 0;
-  /** Most worlds have no files in their Bundles, and leave `contentOf` out. */
+  /** Most worlds have no files in their Bundles, and omit `contentOf`. */
   projectOptions: ProjectOptions = {};
 
   /** Each uid begins with `uidPrefix`, so that one process can watch two sets of objects. */
@@ -150,7 +150,7 @@ function ownerOf({ apiVersion, kind, metadata: { name, uid } }: KubernetesObject
   return { apiVersion, kind, name, uid, controller: true };
 }
 
-/** A changed spec is a new generation, as at an API server. */
+/** A changed spec increments the generation, as on an API server. */
 function changed(current: KubernetesObject, object: WrittenObject): KubernetesObject {
   const isSame = object.spec === undefined || JSON.stringify(current.spec) === JSON.stringify(object.spec);
   const generation = (current.metadata.generation ?? 1) + (isSame ? 0 : 1);

@@ -18,13 +18,13 @@ import { worldScale } from "./world-scale.ts";
 export interface GitRepoOfWorld {
   readonly name: string;
   repository: RepositoryTruth;
-  /** The GitRepo's former repositories; absent if there are none. */
+  /** The GitRepo's previous repositories; absent if there are none. */
   formerly?: readonly RepositoryTruth[];
   isThere: boolean;
-  /** The spans in which the GitRepo was deleted, oldest first. `toMs` is Infinity until it is recreated. */
+  /** The intervals in which the GitRepo was deleted, oldest first. `toMs` is Infinity until it is recreated. */
   readonly absences: { readonly fromMs: number; toMs: number }[];
   branch: string;
-  /** The spans in which the GitRepo was paused, oldest first. `toMs` is Infinity during a pause. Absent if never paused. */
+  /** The intervals in which the GitRepo was paused, oldest first. `toMs` is Infinity during a pause. Absent if never paused. */
   pauses?: { readonly fromMs: number; toMs: number }[];
   /** True while an annotation mutes the GitRepo; absent if it was never muted. */
   isMuted?: boolean;
@@ -53,7 +53,7 @@ export interface WorldSetting {
   readonly stageOrder?: readonly string[];
   /** Fleet's polling interval: the default of 15 s, or the longest that still confirms a commit (confirmingPollMaxMs). */
   readonly pollingIntervalMs: number;
-  /** The share of intervals with an extra poll that the git server does not answer. */
+  /** The fraction of intervals with an extra poll to which the git server does not respond. */
   readonly failedPolls: number;
   /** A destination receives bundle events, `GitRepoAdded` and `GitRepoRemoved`. */
   readonly hasNews: boolean;
@@ -116,9 +116,9 @@ export function randomSetting(seed: number, isByApp = isByAppWorld(seed)): World
     repositories,
     gitRepos,
     clusters,
-    // Automatic partitions follow the names. In this order, one of them can hold a whole target.
+    // Automatic partitions follow the order of the cluster names. With this order, one partition can contain a whole target.
     ...(stagedRollout(seed) !== undefined && { stageOrder: ["dev", "dev", "prod", "prod"] }),
-    // Fleet's default is 15 s. If all worlds used it, judging the polls would take a tenth of the run time.
+    // Fleet's default is 15 s. If all worlds used it, evaluating the polls would take a tenth of the run time.
     pollingIntervalMs: dice.fork("polling").pick([15_000, 60_000, 60_000, 60_000]),
     failedPolls: dice.fork("failed polls").pick([0, 0.8]),
     ...kind,
@@ -146,7 +146,7 @@ function randomReplicas(dice: Dice): readonly ReplicaSetting[] {
   return ["a", "b"].map((name) => ({ name, skewMs: dice.between(-skewMaxMs, skewMaxMs) }));
 }
 
-/** Each place has its own fault rate, so a world may have no faults, many at one place, or many everywhere. */
+/** Each injection point has its own fault rate, so a world may have no faults, many at one point, or many everywhere. */
 function randomRates(dice: Dice): Readonly<Record<FaultPlace, number>> {
   const rate = () => dice.pick([0, 0.02, 0.1, 0.3]);
   const rates = { save: rate(), ask: rate(), read: rate(), write: rate(), hook: rate(), lease: dice.pick([0, 0.02, 0.1]) };

@@ -8,16 +8,19 @@ const installed = [
   { name: "history", history: {} },
 ];
 
-/** The waits are short, because people watch. The defaults are right for a real cluster. */
+/** The waits are short, because people watch the demo. The defaults are right for a real cluster. */
 export const demoWaits = { settleMs: 500, errorGraceMs: 10_000 } as const;
 
-/** All of the demo's Notifications judge alike. Otherwise `explain` would give several verdicts on one commit. */
+/**
+ * All of the demo's Notifications use the same evaluation settings. Otherwise `explain` would give several verdicts on one
+ * commit.
+ */
 export const demoJudging = {
   timing: { settle: `${demoWaits.settleMs}ms`, errorGrace: `${demoWaits.errorGraceMs}ms` },
   maxOffline: 1,
 };
 
-/** Applies the README's install with its Slack preset, and two webhooks that prove the promises. */
+/** Applies the README's install with its Slack preset, and two webhooks that are used to verify the guarantees. */
 export function demoNotification({ objects, urls }: DemoWorld): void {
   const { namespace } = demoNames;
   const secret = {

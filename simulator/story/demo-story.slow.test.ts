@@ -46,7 +46,7 @@ function deliver(id: string, sequence: number, stream = "s"): void {
   world.receiver.arrived({ atMs: 0, method: "POST", path: "/", headers: { "webhook-id": id }, body })(204);
 }
 
-describe("the world of the demo", () => {
+describe("the demo world", () => {
   test("Fleet runs in real time, and deploys the first commit and then a pushed commit to all clusters", async () => {
     const titles: string[] = [];
     await playStory(
@@ -79,7 +79,7 @@ describe("the world of the demo", () => {
   });
 });
 
-test("the demo has the destinations of the README's install, and its Slack preset, has no targets, and writes nothing else to GitHub", () => {
+test("the demo has the README's destinations and Slack preset, has no targets, and writes nothing else to GitHub", () => {
   demoNotification(world);
   const specs = world.objects.list(kinds.notification).items.map((it) => it.spec as { destinations: object[] });
   expect(specs).not.toContainEqual(expect.objectContaining({ targets: expect.anything() as unknown }));
@@ -92,7 +92,7 @@ test("the demo has the destinations of the README's install, and its Slack prese
   expect(destinations).toEqual(expect.arrayContaining(recipe.spec.destinations));
 });
 
-test("the story plans to show the failure within 45 s, which leaves Fleet and Signalman 15 s of the first minute for their work", () => {
+test("the story plans to show the failure within 45 s, leaving 15 s of the first minute for Fleet and Signalman", () => {
   const steps = demoStory(null);
   const breaking = steps.findIndex(({ title }) => title.includes("breaks"));
   const before = steps.slice(0, breaking);
@@ -129,15 +129,15 @@ describe("a story", () => {
   });
 });
 
-describe("the demo's promises are broken by", () => {
-  test("a success while the clusters hold something else", () => {
+describe("the demo's guarantees are violated by", () => {
+  test("a success while the clusters run something else", () => {
     const promises = new Promises(world);
     addGitRepo();
     postStatus(head(), "success");
     expect(promises.broken()).toEqual([expect.stringMatching(/^success was reported while 0 clusters ran/)]);
   });
 
-  test("a success that leaves out a cluster without naming it, or names one that is online", async () => {
+  test("a success that excludes a cluster without naming it, or names one that is online", async () => {
     world.act((fleet) => fleet.setClusterOnline("tokyo", false));
     addGitRepo();
     await expect.poll(() => world.clustersWith(head())).toBe(2);
@@ -145,7 +145,7 @@ describe("the demo's promises are broken by", () => {
     expect(texts.map((it) => world.bearsOut(head(), it))).toEqual([false, false, true]);
   });
 
-  test("a success for a change of a sick app, or of a gate beside it, but not for a change of another app", async () => {
+  test("a success for a change to an unhealthy app, or a gate's success, but not one for a change to another app", async () => {
     addGitRepo();
     const ofCart = await world.mergeChange("Cart", { "cart/x.yaml": "x" });
     const ofWeb = await world.mergeChange("Web", { "web/x.yaml": "x" });
@@ -160,7 +160,7 @@ describe("the demo's promises are broken by", () => {
     expect([brokenBy(ofCart.sha), brokenBy(ofCart.headSha), brokenBy(ofWeb.sha, gateContext)]).toEqual([1, 1, 1]);
   });
 
-  test("a success for a change whose lines were replaced, unless it says so", async () => {
+  test("a success for a change whose lines were replaced, unless its description states that", async () => {
     addGitRepo();
     const older = await world.push({ "web/x.yaml": "tea: 1" }, { message: "One" });
     const newer = await world.push({ "web/x.yaml": "tea: 2" }, { message: "Two" });

@@ -23,13 +23,14 @@ interface Known extends Opened {
   newest: string;
 }
 
-/** A success on all clusters, also that of a commit which changes nothing there. */
+/** Matches a success on all clusters, including the success of a commit that changes nothing there. */
 const everywhere = /deployed to staging and production|3\/3 clusters/;
 
 /**
- * The story that `demo` plays. Its opening shows what people get. The rest tries the promises: two quick commits while a cluster
- * is offline, a rollback and the way back, a force-push while the webhook's receiver is down, a gate, a broken pull request and its
- * revert, a wrong tag, a good change and a second failure beside a sick app, and a cluster that is away for long.
+ * The story that `demo` runs. Its opening shows what users get. The rest tests the guarantees: two quick commits while a cluster
+ * is offline, a rollback and a roll forward, a force-push while the webhook's receiver is down, a gate, a broken pull request and
+ * its revert, a wrong tag, a good change and a second failure while another app is unhealthy, and a cluster that is offline for a
+ * long time.
  *
  * During the outage, `crash` kills Signalman and resolves once its successor runs; null skips the crash.
  */
@@ -179,7 +180,7 @@ function rollback(known: Known): readonly StoryStep[] {
           // Fleet may first run a Job for the pinned commit, which clones the branch. The newest commit then changes nothing.
           expectStatus(known.newest, "success", everywhere),
           expectStatus(known.slow, "success", everywhere),
-          // The first quick commit has changed its prices.
+          // The first quick commit has changed the prices that the pull request set.
           ...[sha, headSha].map((it) => expectStatus(it, "success", /deployed to staging and production; later changed by /)),
           expectComment(number, /web was deployed .*; later changed by /),
           expectAnnouncement(number, /Now:.* web was deployed/),
@@ -194,7 +195,8 @@ function forcePush(known: Known, crash: (() => Promise<void>) | null): readonly 
   return [
     {
       title: "The webhook receiver goes down, and a force-push replaces the last two commits",
-      // Signalman stores in this time that Slack has its messages. After a crash before that, it would send them again.
+      // During this time, Signalman stores that Slack has received its messages. After an earlier crash, it would send them
+      // again.
       readingMs: 8_000,
       act: async (world) => {
         world.receiver.behave({ kind: "status", status: 503 });

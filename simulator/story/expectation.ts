@@ -2,7 +2,7 @@ import { demoNames, type DemoWorld } from "../demo-world.ts";
 import { kinds as demoKinds } from "../world/kubernetes-kind.ts";
 import { slackText } from "./slack-message.ts";
 
-/** Something that must be visible in the worlds before a story goes on. */
+/** Something that must be visible in the worlds before a story continues. */
 export interface Expectation {
   /** Describes the expectation, for the error after a timeout. */
   readonly text: string;
@@ -29,7 +29,7 @@ export function expectStatus(sha: string, state: string, description: RegExp): E
   };
 }
 
-/** The pull request has exactly one comment beside those that announce a failure, and it matches `words`. */
+/** The pull request has exactly one comment apart from those that announce a failure, and it matches `words`. */
 export function expectComment(number: number, words: RegExp): Expectation {
   return {
     text: `one comment on #${number} says ${words.source}`,
@@ -76,7 +76,7 @@ export function expectEvent(type: string, sha: string): Expectation {
   };
 }
 
-/** The newest App event that the receiver has accepted has this type, and is about this app alone. */
+/** The newest App event that the receiver has accepted has this type, and is about only this app. */
 export function expectAppEvent(type: string, app: string): Expectation {
   return {
     text: `the receiver got ${type} for ${app}`,

@@ -5,7 +5,7 @@ import type { Expectation } from "./expectation.ts";
 
 export const gateContext = `gate/${demoNames.namespace}/${demoNames.gitRepo}`;
 
-/** Adds a gate, and waits until it opens for the commit that runs. A real one takes minutes or days. */
+/** Adds a gate, and waits until it opens for the running commit. A real gate takes minutes or days. */
 export const gateStep = {
   title:
     "A promotion gate is added. Its commit status succeeds after the commit has been healthy on every cluster for a soak time of 3 s",

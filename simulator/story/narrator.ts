@@ -7,7 +7,7 @@ import { gateContext } from "./gate-step.ts";
 import { slackText } from "./slack-message.ts";
 
 export interface NarratorOptions {
-  /** Gets one line at a time, without line end. */
+  /** Receives one line at a time, without a newline. */
   readonly print: (line: string) => void;
   readonly colours: boolean;
   readonly now: () => number;
@@ -51,7 +51,7 @@ export class Narrator {
     for (const end of this.#endings) end();
   }
 
-  /** Every request that GitHub, Slack and the receiver got, in order. */
+  /** Prints every request that GitHub, Slack and the receiver received, in order. */
   tellRequests(): void {
     const { gitHub, receiver, slack } = this.#world;
     this.step(`Requests to GitHub (${gitHub.requests.length})`);

@@ -19,12 +19,12 @@ export const prices = (text: string) => ({ "web/prices.yaml": `kind: ConfigMap\n
 
 const web = (version: string, more = "") => ({ "web/deployment.yaml": workload("web", `ghcr.io/acme/web:${version}`) + more });
 
-/** The demo's first minute: one change on its way through staging and production, and then one that breaks. */
+/** The demo's first minute: one change that is deployed to staging and production, and then one that fails. */
 export function openingSteps(opened: Opened): readonly StoryStep[] {
   return [firstDeployment(opened), ...throughTheStages(opened), ...breakingChange(opened)];
 }
 
-/** Lets the agents of all clusters work, except those of the named ones. */
+/** Makes the agents of the named clusters busy, and lets all other agents work. */
 export function keepBusy(world: DemoWorld, ...busy: readonly string[]): void {
   world.act(({ mishaps }) => {
     for (const name of demoNames.clusters) mishaps.setAgentBusy(name, busy.includes(name));

@@ -6,7 +6,7 @@ export interface StoryStep {
   readonly title: string;
   /** Performs the action and returns the expected results. */
   readonly act: (world: DemoWorld) => Promise<readonly Expectation[]>;
-  /** How long the results then stay, so that people can read them. The default is `usualReadingMs`. */
+  /** How long the story then pauses, so that people can read the results. The default is `usualReadingMs`. */
   readonly readingMs?: number;
 }
 
@@ -23,7 +23,7 @@ export interface PlayOptions {
 /** Enough to read a step's title and look at its results. */
 export const usualReadingMs = 6_000;
 
-/** Plays a story to its end. Rejects if it is aborted, or if a step times out; that error lists the unmet expectations. */
+/** Runs a story to its end. Rejects if it is aborted, or if a step times out; that error lists the unmet expectations. */
 export async function playStory(world: DemoWorld, steps: readonly StoryStep[], options: PlayOptions): Promise<void> {
   for (const { title, act, readingMs = usualReadingMs } of steps) {
     options.signal.throwIfAborted();

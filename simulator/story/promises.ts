@@ -2,8 +2,9 @@ import { demoNames, type DemoWorld } from "../demo-world.ts";
 import { eventOf, shownByFleet, statusContext } from "./expectation.ts";
 
 /**
- * Watches the demo's world for a success that is reported before its clusters run the commit, or with the scope `apps` the apps that the commit changed. At the end, `broken` also checks
- * for duplicate messages, messages out of order, and statuses that are still pending.
+ * Watches the demo's world for a success that is reported before its clusters run the commit or, with the scope `apps`, the apps
+ * that the commit changed. At the end, `broken` also checks for duplicate messages, messages out of order, and statuses that are
+ * still pending.
  */
 export class Promises {
   readonly #world: DemoWorld;
@@ -16,7 +17,7 @@ export class Promises {
       const { state, description = "", context } = (body ?? {}) as Partial<Record<"state" | "description" | "context", string>>;
       if (method !== "POST" || !path.includes("/statuses/") || status >= 300 || state !== "success") return;
       const commit = path.split("/").at(-1) ?? "";
-      // A gate is about all of its own commit, which can still run when Fleet has just seen the next one.
+      // A gate covers its entire commit, which can still be running when Fleet has just seen the next one.
       const [shown, change] = context === statusContext ? [shownByFleet(world)?.commit ?? "", commit] : [commit, ""];
       const held = world.clustersWith(shown, change);
       if (!world.bearsOut(shown, description, change))
@@ -24,7 +25,7 @@ export class Promises {
     });
   }
 
-  /** Stops watching and returns the broken promises; empty if all were kept. */
+  /** Stops watching and returns the violated guarantees; empty if there are none. */
   broken(): readonly string[] {
     this.#stop();
     return [...this.#lies, ...this.#repeated(), ...webhooksOutOfOrder(this.#world), ...this.#pending()];
@@ -45,7 +46,10 @@ export class Promises {
   }
 }
 
-/** One line for each accepted webhook whose number is not the greatest of its stream so far. Each stream has numbers of its own. */
+/**
+ * One line for each accepted webhook whose sequence number is not the highest of its stream so far. Each stream is numbered
+ * separately.
+ */
 export function webhooksOutOfOrder({ receiver }: DemoWorld): readonly string[] {
   const last = new Map<string, number>();
   return receiver.accepted().flatMap(({ body }) => {

@@ -3,7 +3,7 @@ import { deployed, expectAppEvent, expectComment, expectStatus } from "./expecta
 
 const cart = { gitRepo: demoNames.gitRepo, path: "cart", cluster: "tokyo" };
 
-/** Two apps of one GitRepo fail one after the other. Each has an alert of its own, and an end of its own. */
+/** Two apps of one GitRepo fail one after the other. Each has its own alert, which is resolved separately. */
 export const sickAppSteps = [
   {
     title: "A pull request breaks search by adding a resource of an unknown kind. The app stays broken for now",

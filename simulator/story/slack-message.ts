@@ -41,7 +41,7 @@ export function slackTexts(body: string): readonly SlackText[] {
   }
 }
 
-/** The message without its looks. */
+/** The message's text without formatting. */
 export function slackText(body: string): string {
   return slackTexts(body)
     .map(({ text }) => text)

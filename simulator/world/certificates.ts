@@ -8,7 +8,7 @@ export interface Certified {
 }
 
 export interface IssueOptions {
-  /** DNS names and IPv4 addresses that the certificate is for; none for a client's. */
+  /** DNS names and IPv4 addresses that the certificate is for; none for a client certificate. */
   readonly hosts?: readonly string[];
   /** Default: valid for one day, starting an hour ago. */
   readonly notBefore?: Date;

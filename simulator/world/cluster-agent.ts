@@ -206,7 +206,7 @@ function podCountOf(live: LiveContent | undefined): string {
   return `Available: ${live?.pods?.available ?? "0/1"}`;
 }
 
-/** The form of the error is that of the recordings in beside-gitea. */
+/** The error has the same format as in the beside-gitea recordings. */
 function summaryOf(problem: string, live: LiveContent | undefined): object {
   const summary = { message: [problem], state: "in-progress", transitioning: true };
   const belowMinimum = { error: true, message: ["Deployment does not have minimum availability.", problem] };

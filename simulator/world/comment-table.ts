@@ -5,11 +5,11 @@ export interface TableRow {
   readonly state: string;
   readonly commit: string;
   readonly clusters: string;
-  /** True if it stands among the GitRepos that were not changed. */
+  /** True if the row is listed among the GitRepos that were not changed. */
   readonly isFolded: boolean;
 }
 
-/** What the verb of a first line says of every row, if no table has their states. */
+/** Maps the verb of a comment's first line to the state of every row, for comments whose table has no states. */
 const states: Readonly<Record<string, string>> = {
   "waiting to deploy": "Waiting",
   deployed: "Deployed",
@@ -39,7 +39,9 @@ export function verdictOf(comment: string): string {
   return /^### (.*)/m.exec(comment)?.[1] ?? "";
 }
 
-/** The rows of comments. A reader puts each together from its line in a table, the small print below, and the first line. */
+/**
+ * The rows of comments. Like a reader, it combines each row from its line in a table, the small print below, and the first line.
+ */
 export function tableRows(comments: string): readonly TableRow[] {
   return comments
     .replaceAll(/(?<!\\)\[([^\]]*)\]\([^\s)]*\)/g, "$1")
@@ -51,14 +53,14 @@ export function tableRows(comments: string): readonly TableRow[] {
     });
 }
 
-/** What comments say of one GitRepo, which is named without its namespace. */
+/** The states that comments show for one GitRepo, which is named without its namespace. */
 export function statesOf(comments: string, gitRepo: string): readonly string[] {
   return tableRows(comments).flatMap((it) => (it.gitRepo.endsWith(`/${gitRepo}`) ? it.state : []));
 }
 
 function stateOf(verdict: string): string {
   const [, icon = "", words = ""] = /^(\S+) (.*?)(?: · .*)?$/.exec(verdict.replaceAll(/\bsha\d+:/g, "")) ?? [];
-  // A green line about a removal says that the change is deployed.
+  // A green line about a removal means that the change is deployed.
   const [, verb, rest = ""] =
     withVerb.exec(icon === "✅" ? words.replace(/ (?:removed|no longer managed)\b/, " deployed") : words) ?? [];
   if (verb === undefined) return `${icon} ${words.slice(words.indexOf(": ") + 2)}`;

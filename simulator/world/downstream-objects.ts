@@ -8,7 +8,7 @@ export interface DownstreamObject {
   readonly metadata: { readonly name: string; readonly labels?: Readonly<Record<string, string>> };
 }
 
-/** What an API server with these objects in the namespace answers to a GET; undefined for a 404. */
+/** The response to a GET from an API server that has these objects in the namespace; undefined for a 404. */
 export function downstreamAnswer(
   { pathname, searchParams }: URL,
   objectsIn: (namespace: string) => readonly DownstreamObject[],
@@ -21,7 +21,10 @@ export function downstreamAnswer(
     : ofKind.find((it) => it.metadata.name === name);
 }
 
-/** A Deployment, a ReplicaSet and a Pod for each workload that a GitRepo has on a cluster. Their forms are from test/support/workloads/recorded.jsonl. */
+/**
+ * A Deployment, a ReplicaSet and a Pod for each workload that a GitRepo has on a cluster. They are modelled on
+ * test/support/workloads/recorded.jsonl.
+ */
 export function downstreamObjects(fleet: Fleet, cluster: string, gitRepo: string): readonly DownstreamObject[] {
   return [...fleet.runs(cluster, gitRepo).values()].flatMap(({ manifest, isHealthy }) =>
     manifestWorkloads(manifest).flatMap(({ name, image }) => {

@@ -18,7 +18,7 @@ const finalizer = "fleet.cattle.io/bundle-deployment-finalizer";
  * Creates or updates a cluster's BundleDeployment from its Bundle. Returns whether anything was written.
  * - The labels, including the commit label, change at once, and the wanted ID is staged.
  * - `spec.deploymentID`, which the agent applies, follows unless the Bundle is paused (fleet-facts §1.1, step 6) or the rollout
- *   holds it back.
+ *   delays it.
  * - In a partition that the rollout has not reached, a BundleDeployment is not created, or keeps its IDs (fleet-facts §1.2, W4).
  */
 export function writeDeployment(
@@ -60,7 +60,7 @@ export function writeDeployment(
   return true;
 }
 
-/** Deletes a BundleDeployment: Fleet takes its finalizer away at once, and the agent uninstalls afterwards (fleet-facts §1.4). */
+/** Deletes a BundleDeployment: Fleet removes its finalizer at once, and the agent uninstalls afterwards (fleet-facts §1.4). */
 export function removeDeployment(context: FleetContext, deployment: BundleDeploymentState): void {
   if (deployment.isGone) return;
   deployment.isGone = true;

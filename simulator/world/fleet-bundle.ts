@@ -30,7 +30,7 @@ const finalizer = "fleet.cattle.io/bundle-finalizer";
 export interface BundleWrite {
   readonly path: string;
   readonly content: BundleContent;
-  /** The label: the commit that the Job was made for. */
+  /** The label: the commit that the Job was created for. */
   readonly commit: string;
   /** The commit that was cloned. */
   readonly sha: string;
@@ -225,7 +225,7 @@ function writtenStrategy({ partitions, ...counts }: RolloutStrategy): Record<str
   return {
     maxUnavailablePartitions: 0,
     ...counts,
-    // By default Fleet makes partitions only from 200 clusters on.
+    // By default, Fleet creates partitions only for 200 or more clusters.
     ...(counts.autoPartitionSize !== undefined && { autoPartitionThreshold: 1 }),
     ...(partitions !== undefined && {
       partitions: partitions.map(({ selector, ...partition }) => ({

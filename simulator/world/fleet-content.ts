@@ -21,11 +21,13 @@ export interface BundleContent {
   /** Identifies the content: equal strings mean equal content. */
   readonly manifest: string;
   readonly outcome: BundleOutcome;
-  /** `name` of the fleet.yaml, which the Bundle gets. `dependsOn` does not follow it. Default: Fleet makes one from the path. */
+  /**
+   * `name` of the fleet.yaml, which the Bundle gets. `dependsOn` does not use it. Default: Fleet derives a name from the path.
+   */
   readonly name?: string | undefined;
   /** `labels` of the fleet.yaml, which the Bundle gets. Default: none. */
   readonly labels?: Labels;
-  /** Fields of the Bundle's spec that replace the plain ones, such as `helm` and `resources`. Default: none. */
+  /** Fields of the Bundle's spec that replace the default ones, such as `helm` and `resources`. Default: none. */
   readonly spec?: Readonly<Record<string, unknown>>;
   /** A cluster gets the first entry that it matches, as with `targetCustomizations`. Default: no values. */
   readonly options?: readonly BundleOptions[];
@@ -35,12 +37,12 @@ export interface BundleContent {
   readonly rollout?: RolloutStrategy;
 }
 
-/** The Helm values that a fleet.yaml gives to the clusters with these labels. They are no part of the content. */
+/** The Helm values that a fleet.yaml sets for the clusters with these labels. They are not part of the content. */
 export interface BundleOptions {
   readonly matchLabels: Labels;
   /** Identifies the values: equal strings mean equal values. */
   readonly values: string;
-  /** What the values do to content that is sound. */
+  /** The outcome of deploying valid content with these values. */
   readonly outcome: BundleOutcome;
 }
 
@@ -50,7 +52,7 @@ export interface RolloutStrategy {
   readonly maxUnavailable?: number;
   /** Default: 0. */
   readonly maxUnavailablePartitions?: number;
-  /** The size of the partitions that Fleet makes if none are named. It takes the clusters in the order of their names. */
+  /** The size of the partitions that Fleet creates if none are named. Fleet assigns the clusters in the order of their names. */
   readonly autoPartitionSize?: number;
   /** A cluster outside all partitions is never deployed to. */
   readonly partitions?: readonly NamedPartition[];
@@ -106,7 +108,9 @@ export interface FleetGit {
   tag?(repo: string, name: string): string | null;
 }
 
-/** The commit that a GitRepo wants now: its `revision` (a tag or commit), or the branch's head. Throws like `FleetGit.head`. */
+/**
+ * The commit that a GitRepo should run now: its `revision` (a tag or commit), or the branch's head. Throws like `FleetGit.head`.
+ */
 export function wantedCommit(
   git: FleetGit,
   { repo, branch, revision }: { readonly repo: string; readonly branch: string; readonly revision: string },

@@ -50,7 +50,7 @@ function readTarget({ name = "", clusterName, clusterSelector }: WrittenTarget):
   return clusterSelector === undefined ? [] : [{ name, matchLabels: clusterSelector.matchLabels ?? {} }];
 }
 
-/** The spec as Fleet's objects carry it. */
+/** The spec in the format of Fleet's objects. */
 export function writtenSpec(spec: GitRepoSpec): Written {
   const { repo, branch, revision, pollingIntervalMs, paused, forceSyncGeneration, targets } = spec;
   return {
@@ -66,12 +66,12 @@ export function writtenSpec(spec: GitRepoSpec): Written {
   };
 }
 
-/** A target as GitRepos and Bundles carry it. */
+/** A target in the format of GitRepos and Bundles. */
 export function writtenTarget({ name, clusterName, matchLabels }: FleetTarget): WrittenTarget {
   return clusterName === undefined ? { clusterSelector: { matchLabels }, name } : { clusterName, name };
 }
 
-/** Go's form of a duration: `15s`, `500ms`. */
+/** Go's duration format: `15s`, `500ms`. */
 function duration(ms: number): string {
   return ms % 1_000 === 0 ? `${ms / 1_000}s` : `${ms}ms`;
 }

@@ -28,7 +28,7 @@ export function createGitRepo(
   return followGitRepo(context, { ...identity, object, spec });
 }
 
-/** Follows a GitRepo that has been written to the API server. */
+/** Starts reconciling a GitRepo that has been written to the API server. */
 export function followGitRepo(
   context: FleetContext,
   written: Pick<GitRepoState, "namespace" | "name" | "object" | "spec">,
@@ -141,7 +141,10 @@ function headOf({ git }: FleetContext, { spec }: GitRepoState): string | null {
   return wantedCommit(git, spec);
 }
 
-/** A push event from the git host: a trigger only, since Fleet 0.15 reads the head by itself. Pinned GitRepos are left alone. */
+/**
+ * A push event from the git host. It is only a trigger, since Fleet 0.15 reads the head by itself. Pinned GitRepos are not
+ * affected.
+ */
 export function receiveWebhook(context: FleetContext, gitRepo: GitRepoState, sha: string): void {
   if (gitRepo.spec.revision !== "") return;
   const { agenda, timings, wake } = context;
@@ -160,7 +163,7 @@ export function receiveWebhook(context: FleetContext, gitRepo: GitRepoState, sha
   });
 }
 
-/** null if the git server does not answer: the webhook is then lost, and a poll has to find the commit. */
+/** null if the git server does not respond. The webhook is then lost, and a poll has to find the commit. */
 function readableHead(context: FleetContext, gitRepo: GitRepoState): string | null {
   try {
     return headOf(context, gitRepo);

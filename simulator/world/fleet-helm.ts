@@ -8,7 +8,10 @@ interface Helm {
   readonly values?: object;
 }
 
-/** The Bundle's spec for a folder whose fleet.yaml has `helm`. Fleet moves the values into a Secret, and leaves their hash. */
+/**
+ * The Bundle's spec for a folder whose fleet.yaml has `helm`. Fleet moves the values into a Secret, and keeps only their hash in
+ * the spec.
+ */
 export function helmSpecOf(files: ReadonlyMap<string, string>): Pick<BundleContent, "spec"> {
   const [block] = /^helm:.*(?:\n +.*)*/m.exec(files.get("fleet.yaml") ?? "") ?? [];
   if (block === undefined) return {};
@@ -18,7 +21,7 @@ export function helmSpecOf(files: ReadonlyMap<string, string>): Pick<BundleConte
   return { spec: { helm, resources, ...(values && { valuesHash: sha256(JSON.stringify(values)) }) } };
 }
 
-/** A remote chart is a stub, whose image cannot be read. Fleet's Job puts it below a hash of its address. */
+/** A remote chart is a stub, whose image cannot be read. Fleet's Job stores it in a folder named after a hash of its address. */
 function downloaded({ repo, chart = "", version = "" }: Helm) {
   if (repo === undefined) return [];
   const folder = `.chart/${sha256(`${chart}:${repo}:${version}`)}/${chart}`;

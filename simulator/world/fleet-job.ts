@@ -5,7 +5,7 @@ import type { FleetTree } from "./fleet-content.ts";
 import { shardLabel } from "./shard-label.ts";
 import { inPaths, timestamp, type FleetContext, type GitRepoState, type JobState } from "./fleet-model.ts";
 
-/** The commit and the GitRepo generations for which a Job is made. */
+/** The commit and the GitRepo generations for which a Job is created. */
 export interface Attempt {
   readonly commit: string;
   readonly generation: number;
@@ -14,7 +14,7 @@ export interface Attempt {
 
 /** A Job's reports to its GitRepo. The GitRepo's own controller writes the status. */
 export interface JobReport {
-  /** True when the Job wants a pod but has no start time yet, then false once it has started (fleet-facts §1.2). */
+  /** True when the Job needs a pod but has no start time yet, then false once it has started (fleet-facts §1.2). */
   starting(isStarting: boolean): void;
   failed(message: string): void;
   /** The Job has succeeded; Fleet deletes it. */
@@ -92,7 +92,7 @@ function* steps({ context, gitRepo, writer, commit, report }: JobRun): Process {
   context.clones.add(`${gitRepo.name} ${cloned.sha}`);
   if (cloned.sha !== commit) context.strayClones.push({ gitRepo: gitRepo.name, commit, sha: cloned.sha, ms: agenda.nowMs });
   yield* apply({ context, gitRepo, commit, cloned });
-  // As in the recording beside-gitea/move, a Job that finds no bundle fails only after it has deleted the former ones.
+  // As in the recording beside-gitea/move, a Job that finds no bundle fails only after it has deleted the previous bundles.
   if (cloned.tree.size === 0 || cloned.errors.length > 0) {
     yield* fail(context, writer);
     report.failed(cloned.errors.join("\n") || "no resource found at the following paths to deploy");

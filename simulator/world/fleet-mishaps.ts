@@ -38,7 +38,10 @@ export class Mishaps {
     else this.#context.chartErrors.set(path, error);
   }
 
-  /** The GitRepo's Helm Secret changes. By the source of 0.16.1, Fleet replaces its Job, for the same commit and generation. */
+  /**
+   * Changes the GitRepo's Helm Secret. According to the source code of 0.16.1, Fleet then replaces its Job, for the same commit
+   * and generation.
+   */
   renewSecret(name: string): void {
     const gitRepo = gitRepoNamed(this.#context, name);
     gitRepo.hasNewSecret = true;
@@ -68,7 +71,7 @@ export class Mishaps {
     if (!isBusy) for (const deployment of deploymentsOf(this.#context, cluster)) this.#context.wake.agent(deployment);
   }
 
-  /** Changes what a bundle's live resources are like on one cluster. The agent sees it a little later. */
+  /** Changes the state of a bundle's live resources on one cluster. The agent detects it a little later. */
   changeLive(place: Place, change: Partial<LiveContent>): void {
     const context = this.#context;
     const [gitRepo, cluster] = [gitRepoNamed(context, place.gitRepo), clusterNamed(context, place.cluster)];

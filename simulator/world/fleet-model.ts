@@ -56,7 +56,7 @@ export interface GitRepoState {
   summed: readonly unknown[];
   /** How many times in a row `FleetContext.allowedRepo` has rejected the GitRepo. */
   refusals: number;
-  /** True from a change of the Helm Secret until Fleet has made a Job with it. */
+  /** True from a change of the Helm Secret until Fleet has created a Job with it. */
   hasNewSecret?: boolean;
 }
 
@@ -157,7 +157,7 @@ export interface ClusterState {
   readonly displayName: string;
   labels: Readonly<Record<string, string>>;
   isOnline: boolean;
-  /** True while the agent checks in, but takes up no BundleDeployment. */
+  /** True while the agent checks in, but processes no BundleDeployment. */
   isBusy: boolean;
   status: Readonly<Record<string, unknown>>;
   checkins: Running | null;
@@ -194,13 +194,13 @@ export interface FleetContext {
   /** By folder: the error of each Job that reads the folder, because its chart cannot be fetched. */
   readonly chartErrors: Map<string, string>;
   readonly wake: Wake;
-  /** The Jobs that cloned another commit than they are named after. Fleet's objects do not show that. */
+  /** The Jobs that cloned a different commit from the one that they are named after. Fleet's objects do not show that. */
   readonly strayClones: StrayClone[];
   /** The GitRepo's name and the commit, for each commit that a Job has cloned. */
   readonly clones: Set<string>;
 }
 
-/** The two differ only in what a Job does beside a folder that it cannot read (fleet-job.ts). */
+/** The two versions differ only in how a Job handles the other folders when one folder is unreadable (fleet-job.ts). */
 export type FleetVersion = "0.16" | "0.17";
 
 export interface StrayClone {
@@ -225,7 +225,7 @@ export function keyOf({ namespace, name }: { readonly namespace: string; readonl
   return `${namespace}/${name}`;
 }
 
-/** The name of the Bundle for a path of a GitRepo. Fleet cuts a name of over 53 characters, and ends it with a hash. */
+/** The name of the Bundle for a path of a GitRepo. Fleet truncates a name of over 53 characters, and appends a hash. */
 export function bundleName(gitRepo: Pick<GitRepoState, "name">, path: string): string {
   const name = `${gitRepo.name}-${path}`.replaceAll("/", "-");
   return name.length <= 53 ? name : `${name.slice(0, 47).replace(/-$/, "")}-${hash("md5", name, "hex").slice(0, 5)}`;
@@ -248,7 +248,7 @@ function takes({ clusterName, matchLabels }: FleetTarget, { name, labels }: Clus
   return hasLabels(labels, matchLabels);
 }
 
-/** The bundles of a commit that lie in the GitRepo's folders. */
+/** The bundles of a commit that are in the GitRepo's folders. */
 export function inPaths(tree: FleetTree, { paths }: Pick<GitRepoSpec, "paths">): FleetTree {
   if (paths === undefined) return tree;
   const isBelow = (names: readonly string[]) => (top: string) =>

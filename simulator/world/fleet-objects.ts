@@ -24,7 +24,7 @@ export interface WrittenObject extends ObjectIdentity {
   readonly spec?: unknown;
 }
 
-/** Where Fleet's model keeps its objects. A write that changes nothing makes no event, as at an API server. */
+/** Where Fleet's model stores its objects. A write that changes nothing causes no event, as on an API server. */
 export interface FleetObjects {
   /** Creates the object, or replaces those of its labels, annotations, finalizers and spec that are given. */
   put(kind: FleetObjectKind, object: WrittenObject): KubernetesObject;

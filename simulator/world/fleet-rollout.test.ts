@@ -44,7 +44,7 @@ test.each<[string, RolloutStrategy]>([
   });
 });
 
-test("values for one cluster leave the others alone", () => {
+test("values for one cluster do not affect the others", () => {
   const { played, runs } = afterValues({ matchLabels: { name: "c2" }, values: "new", outcome: ok }, {});
   expect(runs).toEqual(["chart with old", "chart with new", "chart with old", "chart with old"]);
   expect(played.find("BundleDeployment", "shop-web", "cluster-fleet-default-c3")?.status).toMatchObject({

@@ -26,7 +26,7 @@ const countNames = {
   Ready: "ready",
 } as const satisfies Readonly<Record<DeploymentState, string>>;
 
-/** The two ids that a state is derived from, beside the status. */
+/** The two IDs from which a state is derived, in addition to the status. */
 export interface WantedIds {
   readonly deploymentID: string;
   readonly stagedDeploymentID: string;

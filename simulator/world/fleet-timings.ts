@@ -6,9 +6,9 @@ export interface FleetTimings {
   readonly reconcile: Duration;
   /** From a Job's creation to the GitRepo's status that names its commit (fleet-facts §1.1, step 3: Job first, status second). */
   readonly jobToStatus: Duration;
-  /** Job created → its pod is being made. */
+  /** Job created → its pod is being created. */
   readonly jobStart: Duration;
-  /** Pod being made → it runs. */
+  /** Pod being created → it runs. */
   readonly podStart: Duration;
   /** The pod runs → the repository is cloned. The Job misses any later commit. */
   readonly clone: Duration;
@@ -18,27 +18,27 @@ export interface FleetTimings {
   readonly betweenWrites: Duration;
   /** Each of the steps from the Job's last write to its final status and its deletion. */
   readonly jobEnd: Duration;
-  /** An old Job was deleted → the new one is made. */
+  /** An old Job was deleted → the new one is created. */
   readonly jobAgain: Duration;
   /** spec.deploymentID changed → the agent has applied the content. */
   readonly agentApply: Duration;
   /** The content is applied → the agent reports it. */
   readonly agentReport: Duration;
-  /** A bundle's dependency is not ready → the agent looks again. */
+  /** A bundle's dependency is not ready → the agent checks again. */
   readonly dependencyRetry: Duration;
-  /** A BundleDeployment is gone → its content is off the cluster. */
+  /** A BundleDeployment is deleted → its content is removed from the cluster. */
   readonly agentUninstall: Duration;
-  /** A change in health or drift → the agent sees it. */
+  /** A change in health or drift → the agent detects it. */
   readonly agentNotices: Duration;
   /** A `crashesSoon` bundle became healthy → it fails. */
   readonly crash: Duration;
-  /** The GitRepo's status follows its Bundles by this much (fleet-facts §1.1, step 8). */
+  /** The GitRepo's status lags behind its Bundles by this much (fleet-facts §1.1, step 8). */
   readonly gitRepoStatus: Duration;
   /** The random part of a polling interval, as a fraction of it. */
   readonly pollJitter: number;
   /** The fraction of polling intervals that have an extra poll, which times out. */
   readonly failedPolls: number;
-  /** The fraction of forced syncs after which Fleet overwrites `status.updateGeneration` with its former value. */
+  /** The fraction of forced syncs after which Fleet overwrites `status.updateGeneration` with its previous value. */
   readonly lostSyncs: number;
   /** How long Fleet waits for a webhook's commit that is not the branch's head. */
   readonly webhookPatience: Duration;

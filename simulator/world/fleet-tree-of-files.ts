@@ -25,7 +25,7 @@ export function treeOfFiles(files: ReadonlyMap<string, string>, { showsManifests
     if (!path.endsWith("/fleet.yaml")) continue;
     const folder = path.slice(0, -"/fleet.yaml".length);
     const own = [...files].filter(([name]) => name.startsWith(`${folder}/`)).sort(([one], [other]) => (one < other ? -1 : 1));
-    // Labels go into the Bundle's metadata, and give no cluster another deployment id.
+    // Labels go into the Bundle's metadata, and do not change any cluster's deployment ID.
     const content = own.map(([name, text]) => [name, name === path ? text.replace(labelsBlock, "") : text]);
     const manifest = showsManifests
       ? content.map(([name, text]) => `# ${name}\n${text}`).join("\n---\n")

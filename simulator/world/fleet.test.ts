@@ -95,7 +95,7 @@ describe("what a Job deploys", () => {
     expect(ready(under)).toBe("True");
   });
 
-  test("a bundle that is gone from git goes from Fleet first and from the clusters after that", () => {
+  test("a bundle that is deleted from git is removed from Fleet first, and then from the clusters", () => {
     const under = fleetUnderTest();
     under.git.commit(sha("a"), treeOf({ web: "1", db: "1" }));
     under.fleet.addGitRepo({ name: "shop", repo, pollingIntervalMs: 2_000 });
@@ -106,7 +106,7 @@ describe("what a Job deploys", () => {
     under.until(() => under.fleet.isTrue("shop", treeOf({ web: "1" })));
   });
 
-  test("a commit that changes no bundle moves the labels, and no agent applies anything", () => {
+  test("a commit that changes no bundle updates the labels, and no agent applies anything", () => {
     const under = deployed();
     under.git.commit(sha("b"), treeOf({ web: "1" }));
     const labels = () => under.find("BundleDeployment", "shop-web", "cluster-fleet-default-c2")?.metadata.labels;

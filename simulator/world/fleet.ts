@@ -203,7 +203,7 @@ export class Fleet {
     agenda.after(timings.gitRepoGone, goes);
   }
 
-  /** Makes a bundle unhealthy or healthy on one cluster. The agent sees it a little later. */
+  /** Makes a bundle unhealthy or healthy on one cluster. The agent detects it a little later. */
   setHealthy(target: Place, isHealthy: boolean): void {
     this.mishaps.changeLive(target, { isHealthy });
   }
@@ -251,7 +251,7 @@ export class Fleet {
     return this.targets(gitRepo).every((cluster) => this.holds(cluster, gitRepo, tree));
   }
 
-  /** True if Fleet's rollout has not given the cluster what some Bundle of the GitRepo wants there. */
+  /** True if Fleet's rollout has not yet given the cluster the desired content of some Bundle of the GitRepo. */
   isHeldBack(clusterName: string, gitRepo: string): boolean {
     const cluster = this.#cluster(clusterName);
     const bundles = [...this.#context.bundles.values()].filter((it) => it.gitRepo.name === gitRepo);
@@ -268,7 +268,7 @@ export class Fleet {
     return this.#cluster(cluster).isOnline;
   }
 
-  /** When the cluster's agent checked in last, as its Cluster says. */
+  /** When the cluster's agent last checked in, according to its Cluster object. */
   agentSeenMs(cluster: string): number {
     const { agent } = this.#cluster(cluster).status as { agent: { lastSeen: string } };
     return Date.parse(agent.lastSeen);

@@ -1,5 +1,5 @@
 /**
- * Splits what `git cat-file --batch` prints: a line `<sha> blob <bytes>`, the content, a line end, and so on. Text files only.
+ * Splits the output of `git cat-file --batch`: a line `<sha> blob <bytes>`, the content, a newline, and so on. Text files only.
  */
 export function blobContents(output: string): readonly string[] {
   const bytes = Buffer.from(output);

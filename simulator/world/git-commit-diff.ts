@@ -6,11 +6,11 @@ export interface PatchedFile {
   readonly path: string;
   /** Equal to `path`, unless the file was moved. */
   readonly formerPath: string;
-  /** The id of the file's content; of a removed file, the last one. */
+  /** The ID of the file's content; for a removed file, the ID of its last content. */
   readonly blob: string;
   readonly isContentSame: boolean;
   readonly isBinary: boolean;
-  /** What git prints from the first "@@" on, with its last line end; "" if no line has changed. */
+  /** Git's output from the first "@@" on, including the final newline; "" if no line has changed. */
   readonly hunks: string;
   readonly additions: number;
   readonly deletions: number;
@@ -18,7 +18,7 @@ export interface PatchedFile {
 
 const statuses: Readonly<Record<string, PatchedFile["status"]>> = { A: "added", D: "removed", R: "renamed" };
 
-/** What a commit has changed against its first parent. The paths come from git's raw list, so that no quoting is undone here. */
+/** A commit's diff against its first parent. The paths come from git's raw list, so that they need no unquoting here. */
 export async function commitDiff(git: GitRepository, sha: string): Promise<readonly PatchedFile[]> {
   const parent = git.lookup(sha)?.parents[0] ?? "--root";
   const options = ["-r", "-z", "--raw", "--patch", "--find-renames", "--no-commit-id"];

@@ -23,7 +23,7 @@ export function fastImportStream(commit: FastImportCommit): string {
   const [first, ...others] = commit.parents;
   const identity = `${commit.authorName} <${commit.authorEmail}> ${commit.seconds} +0000`;
   return [
-    // Without a parent the reference is cleared first; else fast-import would take what it points at as the parent.
+    // Without a parent, the reference is cleared first. Otherwise fast-import would use its current commit as the parent.
     ...(first === undefined ? [`reset ${commit.reference}`] : []),
     `commit ${commit.reference}`,
     "mark :1",
@@ -52,7 +52,7 @@ function data(content: string): string {
   return `data ${Buffer.byteLength(content)}\n${content}`;
 }
 
-/** C-style quotes, so that spaces, quotes and line ends in a path stay part of it. */
+/** C-style quotes, so that spaces, quotes and newlines in a path stay part of it. */
 function quoted(path: string): string {
   return `"${path.replaceAll("\\", "\\\\").replaceAll('"', '\\"').replaceAll("\n", "\\n")}"`;
 }

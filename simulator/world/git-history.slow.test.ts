@@ -12,7 +12,7 @@ function git(directory: string, ...commandArguments: string[]): string {
   });
 }
 
-/** Asks `git` directly how two commits are related, without the code under test. */
+/** Computes the relation of two commits with `git` directly, without the code under test. */
 function relationByMergeBase(directory: string, base: string, head: string): string {
   const isAncestor = (ancestor: string, descendant: string) => {
     try {
@@ -90,7 +90,7 @@ describe("a recorded history", () => {
     { main: "c".repeat(40) },
   );
 
-  test("begins where its recording begins: a parent that is not recorded is left out", async () => {
+  test("begins where its recording begins: a parent that is not recorded is omitted", async () => {
     expect(await history.compare("b".repeat(40), "c".repeat(40))).toMatchObject({ status: "ahead", aheadBy: 1 });
   });
 

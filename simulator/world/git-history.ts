@@ -1,6 +1,4 @@
-/**
- * A commit as the history knows it. Times are milliseconds since the epoch; git itself keeps whole seconds.
- */
+/** A commit in the history. Times are milliseconds since the epoch; git itself stores whole seconds. */
 export interface GitCommit {
   readonly sha: string;
   readonly parents: readonly string[];
@@ -32,7 +30,7 @@ export interface GitHistory {
   branches(): ReadonlyMap<string, string>;
   /** Throws if either commit is unknown. */
   compare(base: string, head: string): Promise<GitComparison>;
-  /** The commits that `head` has and `base` has not, oldest first (parents before children), as GitHub's compare lists them. */
+  /** The commits that are in `head` but not in `base`, oldest first (parents before children), as GitHub's compare lists them. */
   range(base: string, head: string): Promise<readonly string[]>;
   /** Whether `ancestor` is `descendant` or can be reached from it. */
   contains(descendant: string, ancestor: string): Promise<boolean>;

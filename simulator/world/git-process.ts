@@ -17,7 +17,7 @@ const outputBytesMax = 64 * 1024 * 1024;
 
 let run: typeof runGit = startGit;
 
-/** Lets another process start git for this one. The tests do so, and `test/support/git-launcher.ts` says why. */
+/** Lets another process start git for this one. The tests do so, and `test/support/git-launcher.ts` explains why. */
 export function runGitThrough(launcher: typeof runGit): void {
   run = launcher;
 }
@@ -47,7 +47,7 @@ function startGit(...[directory, commandArguments, options = {}]: Parameters<typ
         reject(new Error(`git ${commandArguments.join(" ")} failed: ${stderr.trim() || error?.message}.${remedy}`));
       },
     );
-    child.stdin?.on("error", () => {}); // git exited before reading all input; the exit code says why
+    child.stdin?.on("error", () => {}); // git exited before reading all input; the exit code gives the reason
     child.stdin?.end(options.input ?? "");
   });
 }

@@ -8,7 +8,7 @@ export interface GitPushes {
   readonly branches: ReadonlyMap<string, string>;
 }
 
-/** Fields of a commit, each with a NUL after it: what `git log` prints for one. */
+/** The fields that `git log` prints for one commit, each followed by a NUL. */
 const format = ["%H", "%P", "%T", "%an", "%ae", "%ct", "%B"].map((field) => `${field}%x00`).join("");
 const fieldsCount = 7;
 

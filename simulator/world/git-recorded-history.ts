@@ -1,7 +1,7 @@
 import type { PatchedFile } from "./git-commit-diff.ts";
 import { branchName, resolveReference, type GitCommit, type GitComparison, type GitHistory } from "./git-history.ts";
 
-/** A commit as a recording's first line has it (src/commands/replay/README.md#the-format). */
+/** A commit as it appears in a recording's first line (src/commands/replay/README.md#the-format). */
 export interface RecordedCommit {
   readonly sha: string;
   readonly parents: readonly string[];
@@ -9,7 +9,7 @@ export interface RecordedCommit {
 }
 
 /**
- * A history with only the commit graph and SHAs of a recording, for playing it against the simulated GitHub. It has no files or
+ * A history with only the commit graph and SHAs of a recording, for replaying it against the simulated GitHub. It has no files or
  * trees and cannot be committed to. It computes ancestry as git does (`git-history.test.ts` compares the two).
  */
 export class RecordedHistory implements GitHistory {
@@ -90,7 +90,7 @@ export class RecordedHistory implements GitHistory {
   /** The commit and all its ancestors. */
   #ancestors(sha: string): ReadonlySet<string> {
     const found = new Set([this.#existing(sha).sha]);
-    for (const each of found) for (const parent of this.#parents(each)) found.add(parent); // a Set is walked while it grows
+    for (const each of found) for (const parent of this.#parents(each)) found.add(parent); // iterating over a Set also visits the elements that are added meanwhile
     return found;
   }
 

@@ -28,7 +28,7 @@ describe("a git repository", () => {
     expect(log.trim()).toBe(`${root} 2026-11-23T12:00:00+00:00 Begin`);
   });
 
-  test("makes the same SHA from the same content, parents, message and second", async () => {
+  test("computes the same SHA for the same content, parents, message and timestamp", async () => {
     const other = await createGitRepository({ now: () => now + 999 });
     const again = await other.commit({ "fleet.yaml": "one", 'a "quoted" päth': "text with ü" }, { message: "Begin" });
     await other.close();
@@ -41,13 +41,13 @@ describe("a git repository", () => {
     expect(repository.lookup(sha)).toMatchObject({ parents: [root], committedMs: now });
   });
 
-  test("a commit to a branch that is not there, without parents, is a root of its own", async () => {
+  test("a commit without parents on a new branch is a root commit", async () => {
     const sha = await repository.commit({ x: "1" }, { branch: "orphan" });
     expect(repository.lookup(sha)!.parents).toEqual([]);
     expect(await repository.compare(root, sha)).toMatchObject({ status: "diverged", mergeBase: null });
   });
 
-  test("merges, squashes and rebases a branch; the side that comes in wins", async () => {
+  test("merges, squashes and rebases a branch; the incoming side wins a conflict", async () => {
     await repository.createBranch("into", root);
     await repository.commit({ "fleet.yaml": "into" }, { branch: "into" });
     await repository.commit({ "fleet.yaml": "feature" }, { branch: "feature", parents: [root], message: "One" });

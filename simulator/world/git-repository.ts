@@ -22,14 +22,17 @@ export interface CommitOptions {
 }
 
 /**
- * A real, temporary, bare git repository. git itself answers all queries about history. Only the lists of commits and branches
- * are cached, so external pushes are visible only after `takePushes`. Changes run one at a time.
+ * A real, temporary, bare git repository. git itself handles all history queries. Only the lists of commits and branches are
+ * cached, so external pushes are visible only after `takePushes`. Changes run one at a time.
  */
 export interface GitRepository extends GitHistory {
   /** The bare repository; a `git clone` from it works. */
   readonly directory: string;
   readonly defaultBranch: string;
-  /** Makes a commit and returns its SHA. The same content, parents, message and second make the same SHA, as in any git. */
+  /**
+   * Creates a commit and returns its SHA. The same content, parents, message and timestamp (in seconds) give the same SHA, as
+   * always in git.
+   */
   commit(files: Files, options?: CommitOptions): Promise<string>;
   /** Points `branch` at `sha`, and creates the branch if needed. */
   createBranch(branch: string, sha: string): Promise<void>;
@@ -153,7 +156,7 @@ class TemporaryGitRepository implements GitRepository {
       let parent = base;
       for (const sha of await this.range(base, tip)) {
         const { parents, message, authorName } = this.#existing(sha);
-        if (parents.length > 1) continue; // `git rebase` leaves merges out as well
+        if (parents.length > 1) continue; // `git rebase` also skips merge commits
         const changes = await this.#difference(parents[0] ?? null, sha);
         parent = await this.#write({ branch: into, parents: [parent], message, authorName, changes });
       }

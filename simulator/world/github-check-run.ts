@@ -26,7 +26,7 @@ export type CheckRunDraft = Partial<
 /** GitHub's length limit for the summary of a check run (github-facts §1.2). */
 export const checkRunSummaryMax = 65_535;
 
-/** The check runs of one repository: made by an App, changed in place. */
+/** The check runs of one repository: created by an App, and updated in place. */
 export class CheckRuns {
   readonly #byId = new Map<number, CheckRun>();
 

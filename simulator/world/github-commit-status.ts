@@ -22,7 +22,7 @@ export interface CommitStatusDraft {
   readonly targetUrl?: string | null;
 }
 
-/** GitHub keeps this many statuses for one commit and context, and refuses more (github-facts §1.1). */
+/** GitHub keeps this many statuses for one commit and context, and rejects more (github-facts §1.1). */
 export const statusesOfContextMax = 1000;
 /** In code points. The limit is not in GitHub's schema (github-facts §1.1). */
 export const statusDescriptionMax = 140;
@@ -33,8 +33,7 @@ export class CommitStatuses {
   readonly #bySha = new Map<string, CommitStatus[]>();
 
   /**
-   * Throws the 422 that GitHub answers: a description that is too long or has an emoji, or the 1,001st status of a commit and
-   * context.
+   * Throws GitHub's 422 for a description that is too long or has an emoji, or for the 1,001st status of a commit and context.
    */
   add(sha: string, draft: CommitStatusDraft, stamp: { id: number; creator: GitHubAccount; createdMs: number }): CommitStatus {
     const description = draft.description ?? null;
@@ -42,7 +41,7 @@ export class CommitStatuses {
       const message = `description is too long (maximum is ${statusDescriptionMax} characters)`;
       throw validationFailed("Status", message, "description");
     }
-    // Seen in ouzi-dev/commit-status-updater#526 and others; GitHub's schema does not say it.
+    // Seen in ouzi-dev/commit-status-updater#526 and others; GitHub's schema does not document it.
     if (description !== null && /[\u{10000}-\u{10FFFF}]/u.test(description))
       throw validationFailed("Status", "description doesn't accept 4-byte Unicode", "description");
     const context = draft.context ?? "default";

@@ -1,4 +1,4 @@
-/** One entry of the `errors` list in a 422 of GitHub's. */
+/** One entry of the `errors` list in a 422 response from GitHub. */
 export interface GitHubErrorDetail {
   readonly resource: string;
   readonly code: string;
@@ -7,8 +7,8 @@ export interface GitHubErrorDetail {
 }
 
 /**
- * A refusal, with GitHub's message and status code. The in-process world throws it and the HTTP face turns it into the answer,
- * so both refuse the same requests.
+ * A rejection, with GitHub's message and status code. The in-process world throws it and the HTTP server converts it to a
+ * response, so both reject the same requests.
  */
 export class GitHubError extends Error {
   readonly status: number;

@@ -7,10 +7,11 @@ export interface FaultMatch {
 
 /**
  * A fault of one request.
- * - `resetAfter`: the request takes effect, but the connection is cut before the answer, so the client cannot know.
- * - `latency`: the request takes effect at once and is answered late. Other faults may hit it too.
- * - `hang`: the request has no effect and is never answered.
- * - `primaryLimit`: on `/graphql` the answer is 200 with an error in the body, as on GitHub.
+ * - `resetAfter`: the request takes effect, but the connection is cut before the response, so the client cannot determine the
+ *   result.
+ * - `latency`: the request takes effect at once, but the response is delayed. Other faults may hit it too.
+ * - `hang`: the request has no effect and never gets a response.
+ * - `primaryLimit`: on `/graphql` the response is 200 with an error in the body, as on GitHub.
  */
 export type FaultKind =
   | { readonly kind: "latency"; readonly latencyMs: number }

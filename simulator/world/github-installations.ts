@@ -31,7 +31,7 @@ export interface InstallationToken {
   readonly token: string;
   readonly installationId: number;
   readonly expiresMs: number;
-  /** A subset of the installation's repositories, if the request asked for one. */
+  /** A subset of the installation's repositories, if the request specified one. */
   readonly repositoryIds: ReadonlySet<number> | null;
   readonly permissions: Permissions;
 }
@@ -158,12 +158,12 @@ export class GitHubInstallations {
     return token;
   }
 
-  /** Makes every token that was given out expire now. */
+  /** Expires all issued tokens now. */
   expireTokens(): void {
     for (const [key, token] of this.#tokens) this.#tokens.set(key, { ...token, expiresMs: this.#now() });
   }
 
-  /** Finds the caller that an Authorization header names. Throws 401 for a token or JWT that GitHub would refuse. */
+  /** Finds the caller that an Authorization header names. Throws 401 for a token or JWT that GitHub would reject. */
   authenticate(authorization: string | undefined): Principal {
     if (authorization === undefined || authorization === "") return { kind: "anonymous" };
     const credential = authorization.replace(/^(bearer|token) /i, "");
@@ -177,7 +177,7 @@ export class GitHubInstallations {
   }
 
   /**
-   * Throws GitHub's error if access is denied: 404 if the caller may not see the repository, 403 if the caller lacks the
+   * Throws GitHub's error if access is denied: 404 if the caller may not see the repository, 403 if the caller does not have the
    * permission, and 401 if the caller has no token.
    */
   checkAccess(principal: Principal, repository: GitHubRepository, needed: { permission: string; level: "read" | "write" }): void {
@@ -218,7 +218,7 @@ export class GitHubInstallations {
   }
 }
 
-/** GitHub's form is ghs_APPID_JWT. Clients must not read the JWT, so its claims are made up. */
+/** GitHub's format is ghs_APPID_JWT. Clients must not read the JWT, so its claims are made up. */
 function tokenText(appId: number, claims: object): string {
   const signed = [{ alg: "ES256", typ: "JWT" }, claims]
     .map((it) => Buffer.from(JSON.stringify(it)).toString("base64url"))

@@ -7,7 +7,7 @@ export interface IssueComment {
   readonly number: number;
   readonly body: string;
   readonly author: GitHubAccount;
-  /** The App that wrote it, null for a person's. */
+  /** The App that wrote the comment; null if a person wrote it. */
   readonly appId: number | null;
   readonly createdMs: number;
   readonly updatedMs: number;
@@ -57,7 +57,7 @@ export class IssueComments {
   }
 }
 
-/** Throws what GitHub answers to a write in a conversation that is locked (403) or was removed (410). */
+/** Throws GitHub's error for a write to a conversation that is locked (403) or was removed (410). */
 export function checkConversation(state: ConversationState): void {
   if (state === "locked") throw new GitHubError(403, "Unable to create comment because issue is locked.");
   if (state === "gone") throw new GitHubError(410, "This issue was deleted");

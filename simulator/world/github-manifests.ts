@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import type { Permissions } from "./github-installations.ts";
 
-/** The fields of an App's registration. GitHub refuses unknown fields. */
+/** The fields of an App's registration. GitHub rejects unknown fields. */
 export interface AppManifest {
   readonly name: string;
   readonly url: string;

@@ -1,4 +1,4 @@
-/** A principal's budget in the present window. */
+/** A principal's budget in the current window. */
 export interface RateLimitState {
   readonly limit: number;
   readonly used: number;

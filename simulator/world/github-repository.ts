@@ -80,7 +80,7 @@ export class GitHubRepository {
 
   // -- commits
 
-  /** The SHA that the API knows for a branch, SHA or abbreviation; null if it knows none (yet). */
+  /** The SHA to which the API resolves a branch, SHA or abbreviation; null if the API does not find it (yet). */
   resolve(reference: string): string | null {
     const branch = branchName(reference);
     if (this.history.head(branch) !== null) return this.shownHead(branch);
@@ -107,14 +107,14 @@ export class GitHubRepository {
     return untilMs !== undefined && this.#surroundings.now() < untilMs;
   }
 
-  /** Throws 422 `No commit found for SHA: …` for a commit that the API does not know. */
+  /** Throws 422 `No commit found for SHA: …` for a commit that the API does not find. */
   postStatus(sha: string, draft: CommitStatusDraft, writer: Writer): CommitStatus {
     const known = this.resolve(sha);
     if (known === null || !known.startsWith(sha)) throw new GitHubError(422, `No commit found for SHA: ${sha}`);
     return this.statuses.add(known, draft, this.#stamp(writer));
   }
 
-  /** Throws 422 for a commit that the API does not know. */
+  /** Throws 422 for a commit that the API does not find. */
   createCheckRun(sha: string, draft: CheckRunDraft & { readonly name: string }): CheckRun {
     const known = this.resolve(sha);
     if (known === null || !known.startsWith(sha)) throw new GitHubError(422, `No commit found for SHA: ${sha}`);
@@ -199,7 +199,7 @@ export class GitHubRepository {
       squash: `${title} (#${number})`,
     };
     let mergeCommitSha = headSha;
-    // GitHub has no button for a fast-forward. It calls a pull request merged once its head is pushed to its base.
+    // GitHub has no button for a fast-forward. It marks a pull request as merged once its head is pushed to its base.
     if (method === "fast-forward") await this.git.createBranch(baseBranch, headSha);
     else if (method === "rebase") mergeCommitSha = await this.git.rebase(headSha, { into: baseBranch });
     else mergeCommitSha = await this.git[method](headSha, { into: baseBranch, message: messages[method] });

@@ -37,7 +37,7 @@ describe("commit statuses (github-facts §1.1)", () => {
     expect([...world.latestStatuses("acme/shop", first).values()].map(({ state }) => state)).toEqual(["success", "failure"]);
   });
 
-  test("a description of 140 code points is taken, one of 141 is refused", () => {
+  test("a description of 140 code points is accepted, and one of 141 is rejected", () => {
     shop.postStatus(first, { state: "success", description: "é".repeat(140) }, bot);
     const { status, errors } = refusal(() => shop.postStatus(first, { state: "success", description: "x".repeat(141) }, bot));
     expect(status).toBe(422);
@@ -45,20 +45,20 @@ describe("commit statuses (github-facts §1.1)", () => {
     expect(errors[0]?.message).toBe("description is too long (maximum is 140 characters)");
   });
 
-  test("a description with an emoji is refused", () => {
+  test("a description with an emoji is rejected", () => {
     const { status, errors } = refusal(() => shop.postStatus(first, { state: "success", description: "done 🚀" }, bot));
     expect(status).toBe(422);
     expect(errors[0]?.message).toBe("description doesn't accept 4-byte Unicode");
   });
 
-  test("the 1,001st status of a commit and context is refused, of another context it is not", () => {
+  test("the 1,001st status of a commit and context is rejected, but a status of another context is accepted", () => {
     for (let count = 0; count < 1000; count += 1) shop.postStatus(first, { state: "pending", context: "fleet" }, bot);
     const { status, errors } = refusal(() => shop.postStatus(first, { state: "pending", context: "FLEET" }, bot));
     expect([status, errors[0]?.message]).toEqual([422, "This SHA and context has reached the maximum number of statuses."]);
     shop.postStatus(first, { state: "pending", context: "another" }, bot);
   });
 
-  test("a status is refused for an unknown commit, and for a hidden commit until it is visible", () => {
+  test("a status is rejected for an unknown commit, and for a hidden commit until it is visible", () => {
     const unknown = "0".repeat(40);
     expect(refusal(() => shop.postStatus(unknown, { state: "success" }, bot)).message).toBe(
       `No commit found for SHA: ${unknown}`,
@@ -69,7 +69,7 @@ describe("commit statuses (github-facts §1.1)", () => {
     shop.postStatus(first, { state: "success" }, bot);
   });
 
-  test("a branch name is refused in place of a SHA", () => {
+  test("a branch name is rejected in place of a SHA", () => {
     expect(refusal(() => shop.postStatus("main", { state: "success" }, bot)).status).toBe(422);
   });
 });
@@ -100,7 +100,7 @@ describe("pull requests", () => {
     expect(outer.state).toBe("open");
   });
 
-  test("stay associated with a commit that a force-push took away", async () => {
+  test("stay associated with a commit that a force-push removed", async () => {
     const { number } = await shop.openPullRequest({ title: "Gone" }, { gone: "1" });
     const { mergeCommitSha } = await shop.mergePullRequest(number);
     await shop.git.forcePush("main", first);
@@ -109,7 +109,7 @@ describe("pull requests", () => {
 });
 
 describe("comments (github-facts §1.4)", () => {
-  test("are ascending by id, by the App's bot, and edited in place", async () => {
+  test("are listed in ascending order of id, are authored by the App's bot, and are edited in place", async () => {
     const { number } = await shop.openPullRequest({ title: "One" }, { one: "1" });
     const one = shop.createComment(number, "one", bot);
     shop.createComment(number, "two", bot);
@@ -124,7 +124,7 @@ describe("comments (github-facts §1.4)", () => {
     });
   });
 
-  test("a body of 65,536 is taken, one more is refused", async () => {
+  test("a body of 65,536 characters is accepted, and a longer one is rejected", async () => {
     const { number } = await shop.openPullRequest({ title: "One" }, { one: "1" });
     shop.createComment(number, "x".repeat(65_536), bot);
     const { status, errors } = refusal(() => shop.createComment(number, "x".repeat(65_537), bot));
@@ -132,7 +132,7 @@ describe("comments (github-facts §1.4)", () => {
     expect(errors[0]?.message).toBe("Body is too long (maximum is 65536 characters)");
   });
 
-  test("locked is 403, gone is 410, unknown is 404", async () => {
+  test("a locked conversation returns 403, a removed one 410, and an unknown one 404", async () => {
     const { number } = await shop.openPullRequest({ title: "One" }, { one: "1" });
     const { id } = shop.createComment(number, "one", bot);
     shop.setConversation(number, "locked");
@@ -181,7 +181,7 @@ describe("repositories", () => {
   });
 });
 
-test("an installation's token has the form ghs_APPID_JWT, and is not taken for the App's JWT", () => {
+test("an installation's token has the form ghs_APPID_JWT, and is not mistaken for the App's JWT", () => {
   const { installations } = world;
   const { token } = installations.createToken(installations.install(shop.owner).id);
   expect(token).toMatch(new RegExp(String.raw`^ghs_${installations.app.id}_eyJ[\w-]+\.[\w-]+\.[\w-]+$`));

@@ -45,7 +45,7 @@ export interface GitHubWorldOptions {
 export interface CreateRepositoryOptions {
   readonly defaultBranch?: string;
   readonly private?: boolean;
-  /** A history that is given, instead of a new, empty git repository. */
+  /** An existing history to use instead of a new, empty git repository. */
   readonly history?: GitHistory;
 }
 
@@ -64,7 +64,7 @@ export class GitHubWorld {
   readonly requests: GitHubRequest[] = [];
   readonly violations: SchemaViolation[] = [];
   readonly #repositories = new Map<number, GitHubRepository>();
-  /** A repository's former `owner/name`, in lowercase → its id. */
+  /** A repository's previous `owner/name`, in lowercase → its id. */
   readonly #formerNames = new Map<string, number>();
   readonly #accounts = new Map<string, GitHubAccount>();
   readonly #requestListeners = new Set<(request: GitHubRequest) => void>();
@@ -112,7 +112,7 @@ export class GitHubWorld {
     return { history: git, git };
   }
 
-  /** Throws if there is no such repository. Names are case-insensitive, as on GitHub. Former names do not match. */
+  /** Throws if there is no such repository. Names are case-insensitive, as on GitHub. Previous names do not match. */
   repository(fullName: string): GitHubRepository {
     const repository = this.findRepository(fullName);
     if (repository !== null) return repository;
@@ -225,7 +225,7 @@ export class GitHubWorld {
       for (const listener of this.#requestListeners) listener(record);
     };
   }
-  /** Calls `listener` when a request is answered or its connection is cut, until the returned function is called. */
+  /** Calls `listener` when a request gets its response or its connection is cut, until the returned function is called. */
   onRequest(listener: (request: GitHubRequest) => void): () => void {
     this.#requestListeners.add(listener);
     return () => this.#requestListeners.delete(listener);

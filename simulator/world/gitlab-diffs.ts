@@ -5,7 +5,7 @@ const patchBytesMax = 200 * 1_024;
 const linesMax = 50_000;
 const bytesPerFile = 5 * 1_024;
 
-/** A commit's files as GitLab lists them. At a limit the list ends without a sign (simulator/host-facts.md). */
+/** A commit's files as GitLab lists them. At a limit, the list is silently truncated (simulator/host-facts.md). */
 export function listedDiffs(files: readonly PatchedFile[], { diffFilesMax, explainsEmptyPatches }: GitLabProject): object[] {
   const listed: object[] = [];
   let [lines, bytes] = [0, 0];

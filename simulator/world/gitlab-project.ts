@@ -1,7 +1,7 @@
 import type { GitRepository } from "./git-repository.ts";
 import type { MergeMethod } from "./github-pull-request.ts";
 
-/** GitLab's refusal. `said` is a text, or the errors of each field. */
+/** An error response from GitLab. `said` is a message, or the errors of each field. */
 export class GitLabError extends Error {
   readonly status: number;
   readonly said: string | object;
@@ -40,7 +40,7 @@ export interface MergeRequest {
   readonly iid: number;
   readonly title: string;
   readonly description: string;
-  /** A user name. The developer merges. */
+  /** The author's user name. The merge is always done by the developer. */
   readonly author: string;
   readonly source_branch: string;
   readonly target_branch: string;
@@ -70,7 +70,7 @@ export interface GitLabDeployment {
 /** A project on GitLab, with the rules of GitLab's source (simulator/host-facts.md). It was never compared with a server. */
 export class GitLabProject {
   readonly id = 42;
-  /** The current path first, then the former ones. */
+  /** The current path first, then the previous ones. */
   readonly paths: string[];
   readonly git: GitRepository;
   readonly pipelines: { readonly id: number; readonly sha: string; readonly ref: string }[] = [];
@@ -83,7 +83,7 @@ export class GitLabProject {
   readonly disabled = new Set<"mergeRequests" | "builds">();
   /** The files of a merge request that GitLab stores, and of a commit that it lists. */
   diffFilesMax = 1_000;
-  /** False for an older release, whose diffs lack `too_large` and `collapsed`. */
+  /** False for an older release, whose diffs do not have `too_large` and `collapsed`. */
   explainsEmptyPatches = true;
   /** Every request with a known token: "GET /api/v4/user". */
   readonly requests: string[] = [];
@@ -126,7 +126,7 @@ export class GitLabProject {
       throw new GitLabError(400, "state does not have a valid value");
     const long = (["description", "target_url", "ref"] as const).find((it) => (draft[it]?.length ?? 0) > 255);
     if (long !== undefined) throw new GitLabError(400, { [long]: ["is too long (maximum is 255 characters)"] });
-    // GitLab guesses a missing ref, and can guess wrongly. The simulator takes the case in which it finds none.
+    // GitLab guesses a missing ref, and can guess wrongly. The simulator models the case in which it finds no ref.
     if (draft.ref === undefined) throw new GitLabError(404, "404 References for commit Not Found");
     const pipeline = this.pipelines.findLast(
       (it) => it.sha === sha && it.ref === draft.ref && it.id === (draft.pipeline_id ?? it.id),

@@ -87,7 +87,7 @@ function admitLease(object: KubernetesObject): void {
   }
 }
 
-/** The required fields of events.k8s.io/v1, in the order in which the API server looks at them. */
+/** The required fields of events.k8s.io/v1, in the order in which the API server validates them. */
 const eventFields = ["reportingController", "reportingInstance", "action", "reason"] as const;
 const eventNoteMax = 1_024;
 

@@ -45,7 +45,7 @@ export class KubernetesCollection {
   #lastChanged = 0;
   #horizon: number;
 
-  /** `changesMax` bounds the history; older changes are forgotten as if compacted. */
+  /** `changesMax` limits the history; older changes are dropped as if compacted. */
   constructor(kind: KubernetesKind, { horizon, changesMax }: { horizon: number; changesMax: number }) {
     this.kind = kind;
     this.#horizon = horizon;
@@ -83,7 +83,7 @@ export class KubernetesCollection {
     this.#changes = this.#changes.slice(this.#indexAfter(resourceVersion));
   }
 
-  /** Changes later than `resourceVersion`, oldest first. Throws 410 if they have been forgotten. */
+  /** Changes later than `resourceVersion`, oldest first. Throws 410 if they have been compacted. */
   changesSince(resourceVersion: number): readonly KubernetesChange[] {
     if (resourceVersion < this.#horizon) {
       throw expired(`too old resource version: ${resourceVersion} (${this.#horizon})`);

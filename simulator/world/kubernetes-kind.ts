@@ -6,11 +6,11 @@ export interface KubernetesKind {
   readonly kind: string;
   readonly plural: string;
   readonly namespaced: boolean;
-  /** Status is written through `/status` alone. */
+  /** Status can be written only through `/status`. */
   readonly statusSubresource: boolean;
   /** `metadata.generation` is kept: custom resources and a few built-in kinds. */
   readonly generation: boolean;
-  /** Built-in kinds differ from custom resources in small things: items of lists do not repeat their kind, for instance. */
+  /** Built-in kinds differ slightly from custom resources: for example, list items do not repeat their kind. */
   readonly builtIn: boolean;
   /** PUT without a resourceVersion is accepted. */
   readonly unconditionalUpdate: boolean;

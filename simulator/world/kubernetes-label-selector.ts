@@ -63,7 +63,7 @@ function holds(one: Requirement, labels: Labels): boolean {
 
 /**
  * Parses `labelSelector` as the API server does: `a=b`, `a==b`, `a!=b`, `a in (b,c)`, `a notin (b)`, `a`, `!a`, joined by commas.
- * `!=` and `notin` match objects that lack the label. Throws 400 for anything else.
+ * `!=` and `notin` match objects without the label. Throws 400 for anything else.
  */
 export function parseLabelSelector(text: string): LabelSelector {
   const requirements = terms(text).map((term) => {

@@ -69,7 +69,7 @@ export function listPage(collection: KubernetesCollection, query: ListQuery & { 
   const position = asked.resourceVersion === inconsistent ? { ...asked, resourceVersion: query.resourceVersion } : asked;
   const { keys, get: objectAt } = snapshot(collection, position);
   const namespace = query.namespace ?? "";
-  // "0" is the character after "/": the keys of a namespace lie between the two.
+  // "0" is the character after "/", so the keys of a namespace sort between the two.
   const end = namespace === "" ? keys.length : firstKeyFrom(keys, `${namespace}0`);
   const limit = query.limit || Number.POSITIVE_INFINITY;
   const items: KubernetesObject[] = [];

@@ -26,7 +26,7 @@ export interface ObjectIdentity {
 
 export interface WriteOptions {
   readonly nowMs: number;
-  /** Writes the status alone, as `/status` does. */
+  /** Writes only the status, as `/status` does. */
   readonly subresource?: "status";
 }
 
@@ -41,7 +41,7 @@ export interface KubernetesObjectsOptions {
   /** The creation time of the standard namespaces, in ms since the epoch. */
   readonly nowMs: number;
   readonly kinds?: readonly KubernetesKind[];
-  /** Changes that are remembered for each kind; older ones are compacted away. */
+  /** The number of changes that are kept for each kind; older ones are compacted. */
   readonly changesMax?: number;
 }
 
@@ -123,7 +123,7 @@ export class KubernetesObjects {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Forgets history up to now: older watches and continue tokens get 410. */
+  /** Drops the history up to now: older watches and continue tokens get 410. */
   compact(): void {
     for (const collection of this.#collections.values()) collection.compact(this.#resourceVersion);
   }

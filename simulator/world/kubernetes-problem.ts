@@ -7,7 +7,7 @@ export interface FailureStatus {
   readonly metadata: { readonly continue?: string };
   readonly status: "Failure";
   readonly message: string;
-  /** Absent if the API server met an error that it did not expect. */
+  /** Absent if the API server had an unexpected error. */
   readonly reason?: string;
   readonly details?: StatusDetails;
   readonly code: number;

@@ -49,7 +49,7 @@ function withSpec(kind: KubernetesKind, current: KubernetesObject, desired: Obje
   return { ...kept, metadata: { ...kept.metadata, generation: generation + 1 } };
 }
 
-/** Refuses an update whose resourceVersion or uid is not that of the object (409), or that adds a finalizer too late (422). */
+/** Rejects an update whose resourceVersion or uid is not that of the object (409), or that adds a finalizer too late (422). */
 export function checkPreconditions(kind: KubernetesKind, { metadata }: KubernetesObject, desired: ObjectInput): void {
   const { uid, resourceVersion, finalizers = [] } = desired.metadata ?? {};
   const named = { kind, name: metadata.name };
@@ -80,7 +80,7 @@ export function checkPatched(kind: KubernetesKind, { metadata }: KubernetesObjec
   }
 }
 
-/** Refuses (409) a deletion whose preconditions do not hold. Here the API server names the kind and not the resource. */
+/** Rejects a deletion whose preconditions are not met (409). Here the API server names the kind and not the resource. */
 export function checkDeletePreconditions(
   kind: KubernetesKind,
   { metadata }: KubernetesObject,

@@ -17,7 +17,7 @@ export function manifestWorkloads(manifest: string): readonly (ManifestWorkload 
   }));
 }
 
-/** The registries have nothing below `nowhere/`, and no version with the letter l in place of a 1. */
+/** An image is missing if it is under `nowhere/`, or if its version has the letter l in place of a 1. */
 export function isMissingImage(image: string): boolean {
   return /^nowhere\/|:[\d.]+l$/.test(image);
 }

@@ -2,11 +2,11 @@
 export interface ReceivedRequest {
   readonly atMs: number;
   readonly method: string;
-  /** With query. */
+  /** Includes the query string. */
   readonly path: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
-  /** The answer's status code; 0 until there is an answer. It stays 0 if the connection was cut first. */
+  /** The response's status code; 0 until there is a response. It stays 0 if the connection was cut first. */
   readonly status: number;
 }
 
@@ -68,7 +68,7 @@ export class ReceiverWorld {
     return this.#next.shift() ?? this.#behaviour;
   }
 
-  /** Requests that were answered with 2xx. */
+  /** Requests that got a 2xx response. */
   accepted(): readonly ReceivedRequest[] {
     return this.requests.filter(({ status }) => status >= 200 && status < 300);
   }
@@ -82,7 +82,7 @@ export class ReceiverWorld {
       for (const listener of this.#requestListeners) listener(record);
     };
   }
-  /** Calls `listener` when a request is answered or its connection is cut, until the returned function is called. */
+  /** Calls `listener` when a request gets its response or its connection is cut, until the returned function is called. */
   onRequest(listener: (request: ReceivedRequest) => void): () => void {
     this.#requestListeners.add(listener);
     return () => this.#requestListeners.delete(listener);

@@ -34,14 +34,14 @@ const channelId = "C0DEPLOYS";
 const editTextMax = 4_000;
 const sectionTextMax = 3_000;
 
-/** `chat.postMessage` and `chat.update` as Slack's method pages describe them. Slack sends every answer with the status 200. */
+/** `chat.postMessage` and `chat.update` as Slack's method pages describe them. Every response from Slack has the status 200. */
 export class SlackWorld {
   readonly messages: SlackMessage[] = [];
 
   /** `path` is like "/api/chat.update". */
   call(path: string, body: string): SlackAnswer {
     const given = JSON.parse(body) as Arguments;
-    // An edit without blocks removes them, and the text shows.
+    // An edit without blocks removes the existing blocks, so the text is shown.
     const text = given.blocks?.map(textOf).join("\n") ?? given.text ?? "";
     if (text === "") return { ok: false, error: "no_text" };
     if (given.blocks?.some((it) => (it.text?.text ?? "").length > sectionTextMax)) return { ok: false, error: "invalid_blocks" };
@@ -53,7 +53,7 @@ export class SlackWorld {
     if (channel !== channelId && channel !== "#deploys") return { ok: false, error: "channel_not_found" };
     const parent = this.#find(threadTs);
     if (threadTs !== "" && parent === undefined) return { ok: false, error: "cannot_reply_to_message" };
-    // The zeros at the end are lost if a client takes this for a number.
+    // The trailing zeros are lost if a client parses this as a number.
     const ts = `${1_795_435_200 + this.messages.length}.000100`;
     this.messages.push({ ts, threadTs: parent?.ts ?? "", texts: [text], isDeleted: false });
     return { ok: true, channel: channelId, ts };

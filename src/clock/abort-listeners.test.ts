@@ -1,4 +1,4 @@
-// Node does not warn of many listeners on a signal, so a listener that stays would fill the memory unnoticed.
+// Node does not warn about many listeners on a signal, so a leaked listener would go unnoticed.
 import { getEventListeners } from "node:events";
 import { expect, test } from "vitest";
 import type { Clock } from "./clock.ts";
@@ -17,7 +17,7 @@ test.each<[string, Task]>([
   ["work that succeeds", within(() => Promise.resolve())],
   ["work that fails", within(() => Promise.reject(new Error("refused")))],
   ["work that is overdue", within(() => new Promise(() => {}))],
-])("%s listens to its signal only until it ends", async (_, task) => {
+])("%s removes its abort listener when it ends", async (_, task) => {
   const clock = new VirtualClock(0);
   const { signal } = new AbortController();
   const ended = Promise.allSettled([task({ clock, signal })]);

@@ -1,4 +1,7 @@
-/** Time. `run` has the real one, `replay` and the simulation a virtual one; nothing else in src/ reads a clock. */
+/**
+ * The source of time. `run` uses the real clock; `replay` and the simulation use a virtual one. Nothing else in src/ reads a
+ * clock.
+ */
 export interface Clock {
   /** Milliseconds since the epoch. */
   now(): number;

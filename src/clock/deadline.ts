@@ -1,7 +1,7 @@
 import type { Clock } from "./clock.ts";
 
 /**
- * Aborts a task when the caller's signal is aborted or the time is over. Call `release` when the task is done, to remove the
+ * Aborts a task when the caller's signal is aborted or the timeout expires. Call `release` when the task is done, to remove the
  * listener from the caller's signal.
  */
 export class Deadline {
@@ -9,11 +9,11 @@ export class Deadline {
   readonly #parent: AbortSignal;
   readonly #cancelWake: () => void;
   readonly #onAbort = () => this.#abort();
-  /** Rejects each running `race`. A listener on the signal would do, but is dear for something that every message needs. */
+  /** Rejects each running `race`. A listener on the signal would also work, but is too expensive to add for every message. */
   readonly #races = new Set<(error: Error) => void>();
   #isExpired = false;
 
-  /** `afterMs` Infinity: ended by the caller alone. */
+  /** If `afterMs` is Infinity, only the caller's signal aborts the task. */
   constructor({ clock, parent, afterMs }: { clock: Clock; parent: AbortSignal; afterMs: number }) {
     this.#parent = parent;
     if (parent.aborted) this.#controller.abort();
@@ -25,7 +25,7 @@ export class Deadline {
     return this.#controller.signal;
   }
 
-  /** True if the time was over before the caller gave up. */
+  /** True if the timeout expired before the caller aborted. */
   get isExpired(): boolean {
     return this.#isExpired;
   }
@@ -42,7 +42,7 @@ export class Deadline {
     }
   }
 
-  /** Ends the work as if its time were over. */
+  /** Aborts the work as if its timeout had expired. */
   expire(): void {
     if (this.#controller.signal.aborted) return;
     this.#isExpired = true;

@@ -14,7 +14,7 @@ function gated<T>(value: T): { work: () => Promise<T>; open: () => void; started
 }
 
 describe("KeyedQueue", () => {
-  test("one piece of work at a time for each key, in the order in which they came", async () => {
+  test("runs one task at a time for each key, in order of arrival", async () => {
     const queue = new KeyedQueue();
     const [first, second] = [gated(1), gated(2)];
     const [one, two] = [queue.run("slot", first.work), queue.run("slot", second.work)];
@@ -35,7 +35,7 @@ describe("KeyedQueue", () => {
     await waiting;
   });
 
-  test("work that fails lets the next one run", async () => {
+  test("a failed task does not block the next one", async () => {
     const queue = new KeyedQueue();
     const failing = queue.run("slot", async () => {
       throw new Error("no");

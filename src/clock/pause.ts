@@ -1,6 +1,6 @@
 import type { Clock } from "./clock.ts";
 
-/** Waits by the given clock, or until `signal` is aborted; never rejects. */
+/** Waits for `ms` on the given clock, or until `signal` is aborted. Never rejects. */
 export async function pause({ clock, ms, signal }: { clock: Clock; ms: number; signal: AbortSignal }): Promise<void> {
   if (ms <= 0 || signal.aborted) return;
   const { promise, resolve } = Promise.withResolvers<void>();

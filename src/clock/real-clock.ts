@@ -1,6 +1,6 @@
 import type { Clock } from "./clock.ts";
 
-/** setTimeout's bound; a later wake-up is split. */
+/** The longest delay that setTimeout accepts. A longer wait uses several timers. */
 const timeoutMaxMs = 2 ** 31 - 1;
 
 /** A clock with real timers. A pending timer keeps the process alive, so main.ts exits explicitly. */

@@ -4,5 +4,5 @@ import { createRealClock } from "./real-clock.ts";
 
 const now = createForwardOnlyNow({ dateMs: () => Date.now(), steadyMs: () => performance.now() });
 
-/** Wall-clock time. It follows at once if the system time is set forward, but never goes back (`createForwardOnlyNow`). */
+/** Wall-clock time. It jumps if the system time is set forward, but never goes back (`createForwardOnlyNow`). */
 export const systemClock: Clock = { ...createRealClock(now), aheadMs: () => Math.max(0, now() - Date.now()) };

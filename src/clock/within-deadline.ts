@@ -6,8 +6,8 @@ export class DeadlineExceededError extends Error {
 }
 
 /**
- * Returns the result of `work`, or rejects with OverdueError after `afterMs`, whether or not `work` honours the signal. The
- * signal is aborted then, so work that continues later can send no further request.
+ * Returns the result of `work`, or rejects with `DeadlineExceededError` after `afterMs`, whether or not `work` honours the
+ * signal. The signal is aborted then, so work that continues later can send no further request.
  */
 export async function withinDeadline<Result>(
   { clock, signal, afterMs }: { clock: Clock; signal: AbortSignal; afterMs: number },

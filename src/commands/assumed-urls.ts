@@ -13,8 +13,8 @@ const nonGitHubHost = /(?:^|\.)(?:gitlab|bitbucket|azure|visualstudio|gitea|forg
 
 /**
  * The GitHub that `run` would use for a host's repositories, for commands that send nothing. If the settings name no GitHub, a
- * host that does not match `nonGitHubHost` counts as a GHES. So a user can replay a recording without knowing the settings of
- * `run`.
+ * host that does not match `nonGitHubHost` counts as GitHub Enterprise Server. So a user can replay a recording without the
+ * settings of `run`.
  */
 export function guessGitHubUrls(settings: GitHubUrlSettings, host: string): HostUrls {
   if (settings.gheHost !== "" || settings.gitHubApiUrl !== "") return getOwnGitHubUrls(settings);

@@ -39,7 +39,7 @@ test("the shell's HOST does not open the board to the network", () => {
   expect(readSettings("board", { args: [], env: { HOST: "0.0.0.0" } })).toMatchObject({ settings: { boardHost: "127.0.0.1" } });
 });
 
-test("without a kubeconfig it ends with the remedy", async () => {
+test("without a kubeconfig it exits with the remedy", async () => {
   const ran = await runCommand(boardCommand, ["--kubeconfig=/nowhere/config"]);
   expect(ran).toEqual({ exitCode: 1, stdout: "", stderr: having(/^signalman board: .*kubeconfig.*\[ClusterCredentials\]\n$/) });
 });
@@ -60,7 +60,7 @@ test("with a namespace it reads and shows no other, and it never writes", async 
   expect(new Set(kubernetes.requests.map((it) => `${it.method} ${it.namespace}`))).toEqual(new Set(["GET team-pay"]));
 });
 
-test("it says since when run has not been seen, and shows what Fleet counts meanwhile", async () => {
+test("it shows when run was last seen, and Fleet's current counts", async () => {
   writeHistories(objects, [sampleHistory({ lease: "fleet-default/signalman" })]);
   const options = { nowMs: 0, namespace: "fleet-default" };
   objects.create(kinds.lease, { metadata: { name: "signalman" }, spec: { renewTime: "2020-01-01T00:00:00.000000Z" } }, options);
@@ -73,7 +73,7 @@ test("it says since when run has not been seen, and shows what Fleet counts mean
   });
 });
 
-test("a commit that Fleet has just got is no warning, and one of unknown age is", async () => {
+test("a commit that Fleet has just picked up gives no warning, but one of unknown age does", async () => {
   const options = { nowMs: 0, namespace: "fleet-default" };
   const commit = sampleCommit(3);
   const announced = { webhookCommit: commit, lastWebhookTime: new Date().toISOString() };
@@ -87,7 +87,7 @@ test("a commit that Fleet has just got is no warning, and one of unknown age is"
   await eventually().toMatchObject({ view: { caveats: [{ text: having(/behind Fleet/), apps: "stuck" }] } });
 });
 
-test("a missing right gives the remedy, and the board goes on once it is granted", async () => {
+test("a missing permission gives the remedy, and the board recovers once it is granted", async () => {
   writeHistories(objects, [sampleHistory()]);
   const grant = forbid("rollouthistories");
   const { warnings } = await start();
@@ -97,13 +97,13 @@ test("a missing right gives the remedy, and the board goes on once it is granted
   await eventually().toMatchObject({ problem: "", view: { kind: "board" } });
 });
 
-test("without the right to watch, the board does not claim to be current", async () => {
+test("without permission to watch, the board does not claim to be current", async () => {
   forbid("rollouthistories", "watch");
   await start();
   await eventually().toMatchObject({ problem: having(/permission to list rollouthistories, but not to watch/) });
 });
 
-test("a lost connection keeps the last state, says so with the remedy, and ends by itself", async () => {
+test("after a lost connection it keeps the last state, shows the remedy, and recovers by itself", async () => {
   writeHistories(objects, [sampleHistory()]);
   await start();
   await eventually().toMatchObject({ problem: "", view: { kind: "board" } });
@@ -145,7 +145,7 @@ describe("the clusters of the current rollout", () => {
     });
   });
 
-  test("are judged with the targets and settings of the history's Notification, once for many pages", async () => {
+  test("are evaluated with the targets and settings of the history's Notification, once for many pages", async () => {
     await rollOut("modified");
     const [answer] = await Promise.all([clustersOf("canary"), clustersOf("canary")]);
     const clusters = [{ name: "c0", status: "ready", waitsFor: [] }];
@@ -154,7 +154,7 @@ describe("the clusters of the current rollout", () => {
     expect(lists.map((it) => decodeURIComponent(it.path))).toEqual([having(/repo-name=shop/)]);
   });
 
-  test("need the right to see Fleet's objects", async () => {
+  test("need permission to read Fleet's objects", async () => {
     await rollOut("ready");
     forbid("bundledeployments");
     expect(await clustersOf("")).toEqual({ problem: having(/bundledeployments is forbidden.*Ask the cluster admin/) });

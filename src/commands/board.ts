@@ -4,9 +4,9 @@ import { describeClusterError } from "./cluster-problem.ts";
 import { type CommandContext, defineCommand } from "./command.ts";
 
 /**
- * `boardCommand`: serves a page that shows what runs where, and what happened before, until it is stopped. It only reads. A
- * cluster that refuses or is away does not end it: the page says so, and the board keeps trying. Exit codes: 0 stopped; 1 no
- * kubeconfig, or no port; 2 wrong usage.
+ * `boardCommand`: serves a read-only page that shows what runs where, and the rollout history, until it is stopped. If the
+ * cluster denies access or is unreachable, the page shows that and the board retries. Exit codes: 0 stopped; 1 no kubeconfig, or
+ * cannot listen on the port; 2 wrong usage.
  */
 export const boardCommand = defineCommand("board", serve, describeClusterError);
 

@@ -39,7 +39,7 @@ spec:
         url: https://hooks.example.com
 `;
 
-describe("exit codes: 0, 1 on any error, 2 on misuse", () => {
+describe("exit codes: 0, 1 on any error, 2 on wrong usage", () => {
   test("0 and no findings for a valid file", async () => {
     expect(await run(["-"], good)).toEqual({ code: 0, stdout: "", stderr: "Notifications checked: 1; errors: 0\n" });
   });
@@ -52,7 +52,7 @@ describe("exit codes: 0, 1 on any error, 2 on misuse", () => {
     expect((await run(args)).code).toBe(2);
   });
 
-  test("the reason for misuse, with what was probably meant", async () => {
+  test("a usage error gives the reason and a suggestion", async () => {
     expect((await run(["--hepl"])).stderr).toBe("signalman check: unknown flag --hepl. Did you mean --help? [UnknownFlag]\n");
     expect((await run(["/nowhere/x.yaml"])).stdout).toBe(
       "/nowhere/x.yaml:1:1: The file cannot be read: it does not exist (ENOENT). [UnreadableFile]\n",
@@ -78,7 +78,7 @@ test("on is accepted, and its new name suggested", async () => {
   expect((await run(["--output=github", "-"], former)).stdout).toMatch(/^::notice file=-,line=9,col=7,title=RenamedField::/);
 });
 
-test("a target's name that no target has is pointed at, and is no error", async () => {
+test("an unknown target name gets a suggestion, and is not an error", async () => {
   const filtered = good.replace("      webhook:", '      when: target.name == "prod"\n      webhook:');
   expect(await run(["-"], filtered)).toEqual({
     code: 0,
@@ -90,7 +90,7 @@ test("a target's name that no target has is pointed at, and is no error", async 
   expect((await run(["-"], filtered.replace("spec:", "spec:\n  targetsFrom: in-no-file"))).stdout).toBe("");
 });
 
-test("a stage that the targets spell in another way is pointed at", async () => {
+test("a stage that the targets spell differently gets a suggestion", async () => {
   const targets = "  targets: [{ name: staging, match: { clusterGroup: a } }, { name: prod, match: { clusterGroup: b } }]\n";
   const filtered = (when: string) => good.replace("      webhook:", `      when: ${when}\n      webhook:`) + targets;
   expect(await run(["-"], filtered('stage == "Prod"'))).toMatchObject({
@@ -145,7 +145,7 @@ function listOf(text: string): string {
 }
 
 describe("which objects", () => {
-  test("other kinds are left alone, also a Notification of another group", async () => {
+  test("other kinds are ignored, including a Notification of another group", async () => {
     const others = [
       "apiVersion: v1\nkind: ConfigMap\nmetadata: { name: x }",
       "apiVersion: example.com/v1\nkind: Notification\nspec: 3",
@@ -189,7 +189,7 @@ describe("which objects", () => {
     expect(await run(["-"], `${two}      suspend: true\n`)).toMatchObject({ code: 0, stdout: "" });
   });
 
-  test("folders are read to their end, other files in them left alone", async () => {
+  test("folders are read recursively, and other files in them are ignored", async () => {
     const folder = await mkdtemp(join(tmpdir(), "signalman-check-"));
     try {
       await mkdir(join(folder, "b"));

@@ -42,7 +42,7 @@ describe("explain", () => {
     },
   );
 
-  test("a sick GitRepo is no success before the install, and an unconfirmed one is none after it", async () => {
+  test("an unhealthy GitRepo is not a success before the install, and an unconfirmed one is not after it", async () => {
     const stage = addUsualFleet(await start());
     const explained = (name: string) =>
       runCommand(explainCommand, [`fleet-default/${name}`], "", { KUBECONFIG: stage.kubeconfig });
@@ -51,7 +51,7 @@ describe("explain", () => {
     expect((await explained("shop")).exitCode).toBe(1);
   });
 
-  test("a namespace may be called like a kind", async () => {
+  test("a namespace may have the same name as a kind", async () => {
     const stage = await start();
     stage.gitRepo("gitrepos/shop", "https://github.com/acme/shop");
     const { stdout } = await runCommand(explainCommand, ["gitrepos/shop"], "", { KUBECONFIG: stage.kubeconfig });
@@ -67,7 +67,7 @@ describe("explain", () => {
     expect((await explained("shop")).stderr).toContain("there is no GitRepo ");
   });
 
-  test("two namespaces are refused", async () => {
+  test("conflicting namespaces are rejected", async () => {
     const { exitCode, stderr } = await runCommand(explainCommand, ["fleet-default/shop", "-n", "team-a"]);
     expect([exitCode, stderr]).toEqual([
       2,
@@ -97,7 +97,7 @@ describe("render", () => {
     expect(stdout).toContain("example.com/fleet-default/search");
   });
 
-  test("a missing grant is one that the user can pass", async () => {
+  test("the error for a missing grant names the flag to pass", async () => {
     const stage = addUsualFleet(await start());
     stage.gitRepo("team-a/billing", "https://github.com/acme/billing");
     const statuses = `{ apiVersion: signalman.dev/v1alpha1, kind: Notification, metadata: { name: status }, spec: { destinations: [

@@ -45,14 +45,14 @@ async function cluster(isThere: (group: string) => boolean = () => true): Promis
   await writeFile(join(folder, "kubeconfig"), kubernetes.kubeconfig);
 }
 
-/** Writes another kubeconfig than the cluster's own. */
+/** Writes a kubeconfig that differs from the cluster's own. */
 async function change(edit: (config: Kubeconfig) => void): Promise<void> {
   const config = parse(kubernetes.kubeconfig) as Kubeconfig;
   edit(config);
   await writeFile(join(folder, "kubeconfig"), stringify(config));
 }
 
-/** The output of each command that asks the cluster, without duplicates. */
+/** The output of each command that reads the cluster, without duplicates. */
 async function said(gitRepo = "fleet-default/shop"): Promise<string> {
   const kubeconfig = `--kubeconfig=${join(folder, "kubeconfig")}`;
   const calls = [
@@ -72,7 +72,7 @@ async function said(gitRepo = "fleet-default/shop"): Promise<string> {
 }
 
 describe("common first errors and their remedies", () => {
-  test("a kubeconfig that is not there", async () => {
+  test("a missing kubeconfig", async () => {
     await cluster();
     await rm(join(folder, "kubeconfig"));
     expect(await said()).toMatchInlineSnapshot(`
@@ -94,7 +94,7 @@ describe("common first errors and their remedies", () => {
     `);
   });
 
-  test("a user without rights", async () => {
+  test("a user without permissions", async () => {
     await cluster();
     await change(({ users }) => users.forEach((it) => (it.user = {})));
     expect(await said()).toMatchInlineSnapshot(`
@@ -117,7 +117,7 @@ describe("common first errors and their remedies", () => {
     `);
   });
 
-  test("a cluster that does not run", async () => {
+  test("a cluster that is not running", async () => {
     await cluster();
     await change(({ clusters }) => clusters.forEach((it) => (it.cluster.server = "https://127.0.0.1:1")));
     expect(await said()).toMatchInlineSnapshot(`
@@ -128,7 +128,7 @@ describe("common first errors and their remedies", () => {
     `);
   });
 
-  test("another cluster than Fleet's", async () => {
+  test("a cluster without Fleet", async () => {
     await cluster((group) => group !== "fleet.cattle.io");
     expect(await said()).toMatchInlineSnapshot(`
       "1 signalman explain: the cluster has no clusters.fleet.cattle.io. Point --kubeconfig or KUBECONFIG at the cluster that runs the Fleet controllers. [KindMissing]
@@ -138,7 +138,7 @@ describe("common first errors and their remedies", () => {
     `);
   });
 
-  test("a cluster in which Signalman is not installed yet: what Fleet shows is explained all the same", async () => {
+  test("a cluster without Signalman: Fleet's state is still explained", async () => {
     await cluster((group) => group !== "signalman.dev");
     expect(await said()).toMatchInlineSnapshot(`
       "1 fleet-default/shop  (no commit yet)
@@ -172,7 +172,7 @@ describe("common first errors and their remedies", () => {
   });
 });
 
-test("setup says the same of a cluster that it cannot use", async () => {
+test("setup prints the same errors for a cluster that it cannot use", async () => {
   await cluster();
   await change(({ users }) => users.forEach((it) => (it.user = { token: "old" })));
   const { exitCode, stderr } = await runCommand(setupCommand, [`--kubeconfig=${join(folder, "kubeconfig")}`]);

@@ -11,11 +11,11 @@ export const clusterProblemCodes = [
   "KindMissing",
 ] as const;
 
-/** What a command advises, where the usual advice would ask for more rights than it needs. */
+/** A command's own advice, for cases where the default advice would require more permissions than the command needs. */
 interface RemedyOverrides {
   readonly forbidden?: string;
   readonly kind?: string;
-  /** A call of kubectl that shows whether the cluster can be reached. */
+  /** A kubectl command that shows whether the cluster is reachable. */
   readonly probe?: string;
 }
 

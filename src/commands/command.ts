@@ -13,14 +13,14 @@ export interface CommandContext extends Required<Invocation> {
   readonly connections: Connections;
   /** Writes a line to standard error, after the name of the subcommand. */
   readonly printNote: (text: string) => void;
-  /** Says why the command does not start, and returns the exit code 2. `usageError` does that for wrong arguments. */
+  /** Prints why the command does not start, and returns the exit code 2. `usageError` does the same for wrong arguments. */
   readonly rejectSettings: (...problems: readonly SettingProblem[]) => number;
   readonly usageError: (message: string) => number;
 }
 
 /**
- * Makes a subcommand, which prints its help or refuses its settings before `run` is called. With `describeError`, an
- * error of `run` is said in those words, and gives the exit code 1.
+ * Defines a subcommand, which prints its help or rejects invalid settings before `run` is called. With `describeError`, an error
+ * thrown by `run` is printed with that function and gives the exit code 1.
  */
 export function defineCommand(
   subcommand: Subcommand,

@@ -21,7 +21,7 @@ export class Connections {
   #http: Promise<HttpClient> | null = null;
   #accounts: Promise<AccountClients> | null = null;
   #clusters: Promise<readonly ClusterRecord[]> | null = null;
-  /** Gets every write to a git host, once it was answered. */
+  /** Called for every write to a git host, after its response. */
   onHostWrite: (write: HostWrite) => void = () => {};
 
   constructor(settings: Settings) {

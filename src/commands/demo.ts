@@ -15,7 +15,7 @@ const stepTimeoutMs = 60_000;
  * `demoCommand`: runs Signalman as a child process against a cluster, Fleet and GitHub that this process simulates. Shows the
  * story in the terminal and on a web page, then keeps running until SIGINT so that the user can experiment. With `--once` it
  * serves no page, prints every request that GitHub, Slack and the receiver got, and exits. Exit codes: 0 if the story finished
- * with every promise kept, or the user took over; otherwise 1.
+ * and all guarantees held, or the user took over; otherwise 1.
  */
 export const demoCommand = defineCommand("demo", runDemo, getErrorMessage);
 
@@ -67,7 +67,7 @@ async function narrate(environment: DemoEnvironment, options: NarrateOptions): P
   return problems === null || problems.length === 0 ? 0 : 1;
 }
 
-/** Plays the story and returns its problems, one line each; null if the user took over before the end. */
+/** Runs the story and returns its problems, one line each; null if the user took over before the end. */
 async function playDemoStory(
   { world, product, page, takenOver }: DemoEnvironment,
   narrator: Narrator,

@@ -96,7 +96,7 @@ describe("before the install", () => {
     expect(await readFile("README.md", "utf8")).toContain(`Fleet 0.${fleetMinors.oldest} to 0.${fleetMinors.newest}`);
   });
 
-  test("a user who may read only Fleet's objects gets the same", async () => {
+  test("a user who may read only Fleet's objects gets the same output", async () => {
     const stage = addUsualFleet(await start("signalman.dev"));
     const { stdout } = await stage.doctor();
     stage.forbid(["deployments", "leases", "secrets"]);
@@ -136,7 +136,7 @@ describe("before the install", () => {
 });
 
 describe("after the install", () => {
-  test("a sound install beside a sick app exits with 0, and says that nothing pages", async () => {
+  test("a working install with an unhealthy app exits with 0, and warns that nothing pages", async () => {
     const stage = addUsualFleet(await start());
     await stage.install();
     const { exitCode, stdout } = await stage.doctor();
@@ -165,7 +165,7 @@ describe("after the install", () => {
     `);
   });
 
-  test("it sends only GET, asks nobody else, and shows no secret", async () => {
+  test("it sends only GET requests, contacts only the cluster, and shows no secret", async () => {
     const stage = addUsualFleet(await start());
     await stage.install({ env: { HTTPS_PROXY: "http://ada:hunter2@proxy.example.com" } });
     stage.gitRepo("fleet-default/billing", "https://ada:hunter2@gitlab.example.com/acme/billing.git");
@@ -199,7 +199,7 @@ describe("after the install", () => {
     expect(stage.api.requests.length).toBe(2 * few);
   });
 
-  test("-n shows one workspace, and leaves out the faults of the others", async () => {
+  test("-n shows one workspace, and omits the problems of the others", async () => {
     const stage = addUsualFleet(await start());
     await stage.install();
     stage.gitRepo("team-a/billing", "https://github.com/acme/billing");
@@ -210,7 +210,7 @@ describe("after the install", () => {
     expect((await stage.doctor("-n", "signalman")).stderr).toContain("the namespace signalman has no clusters or GitRepos");
   });
 
-  test("a remedy goes to the context that was asked about", async () => {
+  test("a remedy uses the selected context", async () => {
     const stage = addUsualFleet(await start());
     await stage.install({ replicas: 0 });
     stage.gitRepo("team-a/billing", "https://github.com/acme/billing");

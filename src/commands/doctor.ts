@@ -16,9 +16,9 @@ import { toJsonTime, getOutputWidth } from "./terminal/view.ts";
 /**
  * `doctorCommand`: shows what Signalman will do in this fleet, and what keeps a message from arriving. It only reads. Exit codes:
  * - 0: nothing was found that stops a message
- * - 1: something cannot arrive, or the cluster cannot be used
+ * - 1: a message cannot be delivered, or the cluster cannot be used
  * - 2: wrong usage
- * - 3: nothing was found, but the user may not read all that is checked
+ * - 3: nothing was found, but the user lacks the permissions for some checks
  */
 export const doctorCommand = defineCommand("doctor", diagnose, describeClusterError);
 
@@ -69,7 +69,10 @@ function getExitCode({ findings }: DoctorReport): number {
   return findings.some((it) => it.severity === "notChecked") ? 3 : 0;
 }
 
-/** The fields are an interface (docs/reference/doctor.md). A GitRepo's address may have credentials, so only its host is shown. */
+/**
+ * The fields are a public interface (docs/reference/doctor.md). A GitRepo's URL may contain credentials, so only its host is
+ * shown.
+ */
 function toJson({ findings, gitHosts, silentClusters, helmValues, ...others }: DoctorReport): object {
   return {
     version,

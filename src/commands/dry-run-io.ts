@@ -18,7 +18,7 @@ import type { GitHubUrlSettings } from "../core/destination/hosts/github-urls.ts
 export interface ShownRequest {
   readonly method: string;
   readonly url: string;
-  /** Names in lower case, in order; secrets masked. */
+  /** Sorted by name, with names in lower case and secrets masked. */
   readonly headers: Readonly<Record<string, string>>;
   /** The exact body; "" if there is none. */
   readonly body: string;
@@ -33,12 +33,12 @@ interface DryRunIoOptions {
   readonly settings: GitHubUrlSettings;
   /** The account of the destination; null for Signalman's own. */
   readonly account: HostAccount | null;
-  /** Gets every write before it is answered. */
+  /** Called for every write, before its response is simulated. */
   readonly onRequest: (request: ShownRequest) => void;
 }
 
 /**
- * I/O for destinations in commands that send nothing. `DryRunHosts` answers for git hosts, every webhook succeeds, and every
+ * I/O for destinations in commands that send nothing. `DryRunHosts` simulates the git hosts, every webhook succeeds, and every
  * Secret exists with the value `maskedSecret`.
  */
 export function createDryRunIo({
@@ -63,7 +63,10 @@ export function createDryRunIo({
   };
 }
 
-/** Keeps each history in a slot. A write is shown with its newest rollouts as they read, in place of the compressed text of all. */
+/**
+ * Keeps each history in a slot. A write is shown with its newest rollouts as plain JSON, instead of the compressed text of all
+ * rollouts.
+ */
 function createDryRunHistoryStore(slots: SlotMemories, onRequest: DryRunIoOptions["onRequest"]): HistoryStore {
   return {
     update: (location, change) => {
@@ -92,7 +95,7 @@ function createDryRunHistoryStore(slots: SlotMemories, onRequest: DryRunIoOption
   };
 }
 
-/** The newest rollout, and the older ones as far as the write changes them. */
+/** The newest rollout, and the older ones back to the oldest that the write changes. */
 function listChangedRollouts(
   { rollouts }: Pick<RolloutHistory, "rollouts">,
   before?: Pick<RolloutHistory, "rollouts">,

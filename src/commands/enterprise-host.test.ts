@@ -19,7 +19,7 @@ import { sendCommand } from "./send.ts";
 import { setupCommand } from "./setup.ts";
 import { waitCommand } from "./wait.ts";
 
-/** No request leaves this process: every way to a git host ends in this `fetch`. */
+/** No request leaves this process: every request to a git host goes to this `fetch`. */
 const { asked, fetch } = vi.hoisted(() => {
   const asked: string[] = [];
   const fetch = async (input: string | URL | Request) => {
@@ -61,7 +61,7 @@ afterAll(async () => {
   await rm(folder, { recursive: true, force: true });
 });
 
-/** Runs a subcommand. Returns the addresses that it asked, and those of the requests to GitHub that it printed. */
+/** Runs a subcommand. Returns the URLs that it requested, and those of the requests to GitHub that it printed. */
 async function addressesOf(command: Command, args: readonly string[], more: object = {}): Promise<readonly string[]> {
   let printed = "";
   const output = new Writable({ write: (chunk, _, done) => ((printed += String(chunk)), done()) });
@@ -69,7 +69,10 @@ async function addressesOf(command: Command, args: readonly string[], more: obje
   return [...asked, ...(printed.match(/https:\/\/[^\s"]*\/repos\//g) ?? [])];
 }
 
-/** `run` ends only by a signal, and asks only when Fleet deploys. So this asks through the connection that it starts with. */
+/**
+ * `run` exits only on a signal, and sends requests only when Fleet deploys. So this sends one through the connection that `run`
+ * starts with.
+ */
 async function addressesOfRun(): Promise<readonly string[]> {
   const read = readSettings("run", { args: ["--no-app"], env });
   if (read.kind !== "settings") throw new Error(JSON.stringify(read));
@@ -80,7 +83,7 @@ async function addressesOfRun(): Promise<readonly string[]> {
 
 const kubeconfig = () => `--kubeconfig=${join(folder, "kubeconfig")}`;
 
-/** A new subcommand needs a line here: how it comes to call GitHub, or null if it never does. */
+/** A new subcommand needs a line here: how to make it call GitHub, or null if it never does. */
 const calls: Readonly<Record<Subcommand, (() => Promise<readonly string[]>) | null>> = {
   run: addressesOfRun,
   demo: null,
@@ -107,7 +110,7 @@ async function recordingOnHost(): Promise<string> {
   return file;
 }
 
-test.each(subcommands)("with GHE_HOST, %s turns to that host alone, or reads no token at all", async (subcommand) => {
+test.each(subcommands)("with GHE_HOST, %s contacts only that host, or reads no token at all", async (subcommand) => {
   const call = calls[subcommand];
   expect(call, `Say in "calls" whether ${subcommand} calls GitHub`).toBeDefined();
   if (call === null) {
@@ -119,7 +122,7 @@ test.each(subcommands)("with GHE_HOST, %s turns to that host alone, or reads no 
   expect([...new Set((await call()).map((it) => new URL(it).host))]).toEqual([host]);
 });
 
-test("in a workflow, wait takes GHE_HOST beside a GITHUB_API_URL only if both name the same API", async () => {
+test("in a workflow, wait accepts both GHE_HOST and GITHUB_API_URL only if they name the same API", async () => {
   expect(await addressesOf(waitCommand, waited, { GITHUB_API_URL: "https://api.github.com" })).toEqual([]);
   expect(await addressesOf(waitCommand, waited, { GITHUB_API_URL: `https://${host}/api/v3` })).not.toEqual([]);
 });

@@ -61,7 +61,7 @@ test("a tenant who may not list the clusters' objects is pointed to `status`", a
 });
 
 describe("explain --notifications", () => {
-  test("each rule with its fields and where they come from, what is muted, what is wrong, and what is about others", async () => {
+  test("shows each rule with its fields and their origins, muted rules, errors, and Notifications that select other GitRepos", async () => {
     addGitRepo("fleet-default");
     add("clusterNotification", "deployments", platform);
     add(
@@ -154,7 +154,7 @@ targets:
     expect(stdout).toContain("[FinalDestination]");
   });
 
-  test("a context that may belong to another namespace is not promised", async () => {
+  test("a context that may belong to another namespace is listed as not verified", async () => {
     addGitRepo("fleet-default");
     add("notification", "own", "destinations: [{ name: status, github: { commitStatus: { context: fleet/shop/prod } } }]");
     expect((await explained("fleet-default/shop", "--notifications")).stdout).toContain("If that namespace is in use: ");
@@ -184,7 +184,7 @@ targets:
     );
   });
 
-  test("whether a namespace may report to the repository is known from run's own grants alone", async () => {
+  test("only the grants of run determine whether a namespace may report to the repository", async () => {
     addGitRepo("team-shop");
     add("notification", "own", "destinations: [{ name: status, github: { commitStatus: {} } }]", "team-shop");
     const unknown = await explained("team-shop/shop", "--notifications");
@@ -220,7 +220,7 @@ test("explain --output json: the derivation as one object", async () => {
 test.each([
   ["failure", 1, "live resources differ"],
   ["ignore", 0, "deployed; 1 of 1 cluster ready"],
-])("explain judges modified resources as the Notification does: %s", async (modified, exitCode, words) => {
+])("explain evaluates modified resources as the Notification does: %s", async (modified, exitCode, words) => {
   const client = new ApiClient({ url: kubernetes.url, token: kubernetes.token, certificateAuthority: "" });
   const rollout = { gitRepo: "shop", commit: shaOf("a"), repo: "https://github.com/acme/shop.git", clusters: ["c0"] };
   await createRollouts(client, [rollout], "modified");
@@ -229,7 +229,7 @@ test.each([
   expect(await explained("fleet-default/shop")).toMatchObject({ exitCode, stdout: expect.stringContaining(words) as unknown });
 });
 
-test("explain says which clusters are silent, and since when", async () => {
+test("explain shows which clusters are offline, and since when", async () => {
   const client = new ApiClient({ url: kubernetes.url, token: kubernetes.token, certificateAuthority: "" });
   const rollout = { gitRepo: "shop", commit: shaOf("a"), repo: "https://github.com/acme/shop.git", clusters: ["c0", "c1"] };
   await createRollouts(client, [rollout], "modified");

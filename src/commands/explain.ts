@@ -21,13 +21,12 @@ import { resolveCheckinInterval, formatOfflineNote, findGitRepoOfflineClusters }
 import { resolveGitRepoNamespace, checkNamespaceConflict } from "./named-git-repo.ts";
 
 /**
- * `explain NS/GITREPO`, or `explain NS/helmop/NAME`: shows whether the commit is deployed, in each target. If not, shows which part of the rule
- * is not met, for which bundle and cluster, and since when. Uses the judge of `run`, with the cluster's current state and the
- * state that `run` stored. If it can ask the git host, it says whether Fleet is behind the branch.
- * Exit codes: 0 deployed everywhere, or ready before the install; 1 not (yet) deployed; 2 wrong usage.
- *
- * With `--notifications`: shows what is sent for the GitRepo, and where each field comes from.
- * Exit codes: 0 success; 1 a Notification has a problem; 2 wrong usage.
+ * `explain NS/GITREPO`, or `explain NS/helmop/NAME`: shows whether the commit is deployed, in each target. If not, shows which
+ * part of the rule is not met, for which bundle and cluster, and since when. Evaluates as `run` does, with the cluster's current
+ * state and the state that `run` stored. If it can query the git host, it shows whether Fleet is behind the branch. Exit codes: 0
+ * deployed everywhere, or ready before the install; 1 not (yet) deployed; 2 wrong usage.
+ * With `--notifications`: shows what is sent for the GitRepo, and where each field comes from. Exit codes: 0 success; 1 a
+ * Notification has a problem; 2 wrong usage.
  */
 export function explainCommand(invocation: Invocation): Promise<number> {
   const { env, whyNoHost } = filterUsableVariables(invocation);
@@ -38,15 +37,15 @@ export function explainCommand(invocation: Invocation): Promise<number> {
   });
 }
 
-/** The variables without which `explainCommand` would read another cluster, or judge in another way. */
+/** The variables without which `explainCommand` would read another cluster, or evaluate differently. */
 const { kubeconfig, agentCheckinIntervalMs, repositoryPolicy } = settingsTable;
 const essentialVariables = new Set<string>(
   [kubeconfig, agentCheckinIntervalMs, repositoryPolicy, ...Object.values(workloadSettings)].map((it) => it.variable),
 );
 
 /**
- * A terminal may have an APP_ID or a proxy that is meant for another program. If such a variable is unusable, `explainCommand`
- * goes on without the git host, and `whyNoHost` says why.
+ * A shell may have an APP_ID or a proxy that is meant for another program. If such a variable is invalid, `explainCommand`
+ * continues without the git host, and `whyNoHost` gives the reason.
  */
 function filterUsableVariables({ args, env }: Invocation): { env: Invocation["env"]; whyNoHost: string } {
   const parsed = readSettings("explain", { args, env });
@@ -81,7 +80,7 @@ interface ExplainResult {
   readonly isOk: boolean;
 }
 
-/** Is the commit deployed? */
+/** Explains whether the commit is deployed. */
 async function explainDeployment(
   request: GitRepoName & { readonly mayQueryHost: boolean },
   call: CommandContext,
@@ -108,7 +107,7 @@ async function explainDeployment(
   const stuck = listStuckReports(cluster.streams, live.view.gitRepo.uid);
   const unseen = request.mayQueryHost ? await findUnseenHead(live, rules, call) : null;
   const offline = findGitRepoOfflineClusters(live.view, now);
-  // Before the install, nobody can rely on more than Fleet's objects show. After it, only a confirmed commit is a success.
+  // Before the install, Fleet's objects are the only evidence. After it, only a confirmed commit is a success.
   const isBeforeInstall = rules.length === 0 && ruleNotes.length === 0 && cluster.deliveries.length === 0;
   const isOk = overallRollout.phase === "ready" || (isBeforeInstall && isReadyButUnconfirmed(overallRollout, live));
   if (settings.explainOutput === "json") {

@@ -12,13 +12,13 @@ export function resolveNamespace(
   return allNamespaces ? "" : given || client.namespace || "default";
 }
 
-/** For `catch`, where a reader may have access to one namespace only. */
+/** For `catch`, where a user may have access to only one namespace. */
 export function nullIfForbidden(error: unknown): null {
   if (hasStatus(error, 403)) return null;
   throw error;
 }
 
-/** What to say if `namespace` has no history; "" stands for all namespaces. */
+/** The message for a `namespace` without any history; "" means all namespaces. */
 export function describeMissingHistory(namespace: string): string {
   const remedy =
     'add a destination with "history: {}" to a Notification, and check that "kubectl get notifications -A" shows it as ready.';
@@ -26,7 +26,7 @@ export function describeMissingHistory(namespace: string): string {
   return `the namespace ${toOneLine(namespace)} has no rollout history. If your GitRepos are in another namespace, use -n or -A. Otherwise, ${remedy}`;
 }
 
-/** As `describeClusterError`, with remedies for a reader who needs no other right than to read the history. */
+/** Like `describeClusterError`, with remedies for a user who needs only the permission to read the history. */
 export function describeHistoryError(error: unknown, namespace: string): string {
   const narrower =
     namespace === ""

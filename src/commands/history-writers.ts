@@ -15,19 +15,22 @@ export interface StoppedWriter {
   readonly lease: string;
   /** null if the Lease is gone. */
   readonly lastSeenMs: number | null;
-  /** The first few of its GitRepos, in words; "" if it writes all that are shown. */
+  /** The first few of its GitRepos, as text; "" if it writes all that are shown. */
   readonly gitRepos: string;
 }
 
 export interface WriterStatus {
   readonly silent: readonly StoppedWriter[];
-  /** Why it is not known whether they run, with the remedy; "" if it is. */
+  /** Why it is unknown whether they are running, with the remedy; "" if it is known. */
   readonly doubt: string;
   /** Their `--agent-checkin-interval`; absent if it is not known. */
   readonly checkinIntervalMs?: number | undefined;
 }
 
-/** Finds out from their Leases whether the histories are still written. A history that has ended needs no writer. Never rejects. */
+/**
+ * Checks the Leases to see whether the histories are still being written. A history that has ended needs no writer. Never
+ * rejects.
+ */
 export async function checkHistoryWriters(
   histories: readonly RolloutHistory[],
   { client, now, signal }: { readonly client: KubernetesClient; readonly now: number; readonly signal: AbortSignal },

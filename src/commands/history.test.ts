@@ -26,7 +26,7 @@ const troubled = sampleHistory({
   ],
 });
 
-test("lists a GitRepo's rollouts, and says where the list ends", async () => {
+test("lists a GitRepo's rollouts, and shows where the history starts", async () => {
   const { shown } = await historyTerminal([troubled]);
   expect(await shown(historyCommand, "fleet-default/shop")).toMatchInlineSnapshot(`
     "STARTED                  COMMIT   OUTCOME      DURATION  CHANGES      AUTHOR       TITLE
@@ -46,14 +46,14 @@ test("lists a GitRepo's rollouts, and says where the list ends", async () => {
   expect(await shown(historyCommand, "shop", "-o", "wide")).toContain("#5,#6,#7,#8,#9");
 });
 
-test("shows every version when wide, and a title without the host's words for a merge", async () => {
+test("shows every version when wide, and a title without the host's merge boilerplate", async () => {
   const versions = ["web", "worker", "migrations"].map((name) => ({ kind: "image", name, version: "1.20.0" }) as const);
   const title = `Revert "Merge pull request 'Tea' (#4) from tea into main"`;
   const { shown } = await historyTerminal([sampleHistory({ rollouts: [rollout(1, { versions, title })] })]);
   expect(await shown(historyCommand, "shop", "-o", "wide")).toMatch(/web:1.20.0, worker:1.20.0, \S+:1.20.0 .* Revert "Tea"\n/);
 });
 
-test("tells a pull request that was overwritten from one that is in doubt", async () => {
+test("distinguishes an overwritten pull request from an unconfirmed one", async () => {
   const takenAway = [
     { ...samplePullRequest(1), by: "overwrite" },
     { ...samplePullRequest(2), by: "doubt" },
@@ -88,7 +88,7 @@ test("without a name it lists every GitRepo, and with an object's name one targe
   expect(await shown(historyCommand, "shop.prod")).not.toContain("staging");
 });
 
-test("--at says what ran then, and what was under way", async () => {
+test("--at shows what was running then, and what was in progress", async () => {
   const { shown } = await historyTerminal(stagedHistories);
   expect(await shown(historyCommand, "--at", "10m", "ago")).toMatchInlineSnapshot(`
     "At 2026-11-02 22:20:00 UTC, 10 min ago:
@@ -109,7 +109,7 @@ test("--at says what ran then, and what was under way", async () => {
   `);
 });
 
-test("times are read and shown in the reader's zone", async () => {
+test("times are parsed and shown in the user's time zone", async () => {
   const { shown } = await historyTerminal(stagedHistories);
   vi.stubEnv("TZ", "Asia/Kolkata");
   expect(await shown(historyCommand, "shop.prod", "--at", "2026-11-03 00:00")).toMatchInlineSnapshot(`
@@ -139,7 +139,7 @@ test("as JSON", async () => {
   });
 });
 
-test("a wrong time or name says what to write", async () => {
+test("the error for a wrong time or name shows the expected input", async () => {
   const { shown } = await historyTerminal(stagedHistories);
   const calls = [
     ["--at", "noonish"],

@@ -15,5 +15,5 @@ export interface Invocation {
   readonly signal?: AbortSignal;
 }
 
-/** Runs a subcommand to its end and returns the exit code: 0 done, 1 failed or refused, 2 misuse. */
+/** Runs a subcommand to completion and returns the exit code: 0 success, 1 failed or rejected, 2 wrong usage. */
 export type Command = (invocation: Invocation) => Promise<number>;

@@ -16,13 +16,15 @@ export interface LiveSnapshot {
   readonly cluster: LiveCluster;
   readonly live: LiveGitRepo;
   readonly now: number;
-  /** What gives the clusters their stages. Without it, the verdict has none. */
+  /** The sources of the clusters' stages. Without them, the verdict has no stages. */
   readonly stageSources?: StageSources | undefined;
 }
 
 /**
- * The verdict of `run` for one rule: its judge, with the rule's targets and settings. `run` does not store when the settle time began,
- * or when a young problem began. The outcome in the rule's stream stands in for these times.
+ * Evaluates one rule as `run` does, with the rule's targets and settings. `run` does not store when the settle time or a recent
+ * problem began, so the outcome in the rule's stream is used instead:
+ * - If it is still open, a ready rollout is evaluated again with the settle time.
+ * - If it is a failure, a deploying rollout is evaluated again with the clock set forward.
  */
 export function evaluateLiveRule(rule: Rule, snapshot: LiveSnapshot): RolloutEvaluation {
   const evaluation = evaluateRule(rule, snapshot, { appliesSettleTime: false });
@@ -64,7 +66,7 @@ function evaluateRule(
   return { ...evaluation, rollout: { ...evaluation.rollout, stages } };
 }
 
-/** Each rule asks several times, and one answer reads all BundleDeployments. */
+/** Each rule needs a resolver several times, and building one reads all BundleDeployments. */
 const resolversBySnapshot = new WeakMap<LiveSnapshot, StageResolverCache>();
 
 /** The stages of the GitRepo under the rule's targets. Its GitRepo must have the names of its apps. */

@@ -12,7 +12,7 @@ export class MissingGitRepoError extends Error {
 
   constructor(requested: GitRepoName, existing: Iterable<GitRepoName>) {
     const all = [...existing];
-    // In another namespace, or a HelmOp in place of a GitRepo.
+    // The same name may exist in another namespace, or as a HelmOp instead of a GitRepo.
     const getBareName = (it: GitRepoName) => getObjectName(it.name);
     const sameName = all.find((it) => it.name === requested.name) ?? all.find((it) => getBareName(it) === getBareName(requested));
     const suggestion =

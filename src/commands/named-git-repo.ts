@@ -13,8 +13,8 @@ export function checkNamespaceConflict({ namespace, name }: GitRepoName, { shown
 }
 
 /**
- * Gives a name without a namespace that of `-n`, or else that of the context, as kubectl does. If the context's namespace has no
- * GitRepos, and only one other has this name, that one is meant.
+ * A name without a namespace gets that of `-n`, or else that of the context, as in kubectl. If the context's namespace has no
+ * GitRepos and exactly one other namespace has this name, that namespace is used.
  */
 export async function resolveGitRepoNamespace(
   named: GitRepoName,

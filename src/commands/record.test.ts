@@ -31,7 +31,7 @@ afterEach(async () => {
 interface Options {
   readonly kubeconfig?: string;
   readonly flags?: readonly string[];
-  /** Without one nobody stops it: it has to end by itself. */
+  /** Without a signal, the command has to exit by itself. */
   readonly signal?: AbortSignal;
 }
 
@@ -112,7 +112,7 @@ test("a missing folder is reported in one line", async () => {
   `);
 });
 
-test.runIf(existsSync("/dev/full"))("a disk that is full ends it", async () => {
+test.runIf(existsSync("/dev/full"))("a full disk ends the recording", async () => {
   const gitRepo = { metadata: { name: "shop" }, spec: { repo: randomBytes(200_000).toString("base64") } };
   objects.create(kinds.namespace, { metadata: { name: "fleet-default" } }, { nowMs: 0 });
   objects.create(kinds.gitRepo, gitRepo, { nowMs: 0, namespace: "fleet-default" });

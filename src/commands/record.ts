@@ -17,8 +17,8 @@ import { getListScope } from "../kubernetes/list-scope.ts";
 
 /**
  * `record FILE`: writes the changes of the cluster's Fleet objects to a gzipped file until SIGINT or SIGTERM, for a bug report or
- * `replay`. Values, bundle contents and what errors may quote of a Secret are left out.
- * Exit codes: 0 success; 1 the cluster cannot be read or the file cannot be written; 2 wrong usage.
+ * `replay`. Values, bundle contents and any text that errors may quote from a Secret are omitted. Exit codes: 0 success; 1 the
+ * cluster cannot be read or the file cannot be written; 2 wrong usage.
  */
 export const recordCommand = defineCommand("record", recordCluster, describeClusterError);
 

@@ -31,7 +31,7 @@ spec:
             secretRef: { name: chat, key: token }
 `;
 
-test("a request to the byte, secrets masked; the sample takes its name from gitRepos", async () => {
+test("prints the exact request with secrets masked; the sample takes its name from gitRepos", async () => {
   const ran = await runCommand(renderCommand, ["-", "--event", "GitRepoReady", "--destination", "chat"], chat);
   expect(ran).toMatchInlineSnapshot(`
     {
@@ -115,7 +115,7 @@ test("a status and a comment as GitHub would get them, one JSON line each", asyn
   expect(status).toMatchObject({ state: "failure", context: "fleet/team-shop/pay-example" });
 });
 
-test.each(eventTypes)("%s is rendered, or it is said why nothing is sent", async (event) => {
+test.each(eventTypes)("%s is rendered, or the output explains why nothing is sent", async (event) => {
   const { stdout, stderr, exitCode } = await runCommand(renderCommand, ["-", "--event", event], chat);
   expect(exitCode).toBe(0);
   for (const name of ["status", "pr", "chat"]) expect(stdout + stderr).toContain(`destination "${name}"`);
@@ -159,8 +159,8 @@ test("each target has its own requests, with what it overrides", async () => {
   `);
 });
 
-describe("what is wrong", () => {
-  test("with the call: 2", async () => {
+describe("errors", () => {
+  test("wrong usage gives exit code 2", async () => {
     const calls = [
       ["--event=GitRepoReady"],
       ["-"],
@@ -185,14 +185,14 @@ describe("what is wrong", () => {
     `);
   });
 
-  test("with --event: one of Fleet's states leads to the matching event", async () => {
+  test("an --event that is one of Fleet's states suggests the matching event", async () => {
     expect(await runCommand(renderCommand, ["-", "--event=BundleReady"], chat)).toMatchObject({
       exitCode: 2,
       stderr: 'signalman render: --event "BundleReady" is not an event type. Did you mean "BundleDeployed"? [InvalidSetting]\n',
     });
   });
 
-  test("with a Notification: as `check` says it, and 1", async () => {
+  test("an invalid Notification gives the errors of `check`, and exit code 1", async () => {
     const ran = await runCommand(renderCommand, ["-", "--event=GitRepoReady"], chat.replace("https", "ftp"));
     expect(ran).toMatchObject({ exitCode: 1, stdout: "" });
     expect(ran.stderr).toContain("[InvalidUrl]");

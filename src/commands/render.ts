@@ -26,7 +26,10 @@ export const renderCommand = defineTestMessageCommand("render", async (call) => 
   return exitCode;
 });
 
-/** As a block of an `.http` file, or as one line of JSON. A destination that is written in several places shows them. */
+/**
+ * Formats a request as a block of an `.http` file, or as one line of JSON. A destination that is merged from several levels also
+ * shows the origins of its fields.
+ */
 function formatOutput(request: ShownRequest, test: TestMessage, { settings, notifications }: TestCommandContext): string {
   const { rule } = test;
   const traced = traceRule(rule, notifications);

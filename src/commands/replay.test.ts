@@ -9,7 +9,7 @@ import type { ReplayedRequest } from "./replay/replay-recording.ts";
 
 const recording = "test/recordings/0.16.1-01-first-deploy.jsonl.gz";
 
-test("a Notification that check refuses is refused with its words, and nothing is played", async () => {
+test("an invalid Notification is rejected with the errors of check, and nothing is replayed", async () => {
   const wrong = `apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata: { name: deployments }
@@ -46,7 +46,7 @@ spec:
   expect(await played("test")).not.toContain("hooks.example.com");
 });
 
-test("a file without a Notification, or none at all, is misuse", async () => {
+test("a file without a Notification, or no file at all, is a usage error", async () => {
   expect(await runCommand(replayCommand, [recording, "--notification", "/nowhere.yaml"])).toMatchObject({
     exitCode: 2,
     stderr: "signalman replay: /nowhere.yaml cannot be read: it does not exist (ENOENT). [WrongArguments]\n",
@@ -79,7 +79,7 @@ test("each message that a problem blocks is reported once on standard error", as
 const status = `
     - { name: status, github: { commitStatus: {} } }`;
 
-/** The recording, of a repository elsewhere. */
+/** The same recording, with its repository on another host. */
 async function movedTo(repository: string): Promise<string> {
   const text = gunzipSync(await readFile(recording))
     .toString("utf8")
@@ -90,7 +90,7 @@ async function movedTo(repository: string): Promise<string> {
 }
 
 test.each(["https://gitlab.com/group/sub/s01", "https://gitlab.com/acme/s01", "https://dev.azure.com/acme/shop/_git/s01"])(
-  "%s is on no GitHub, and what run would not send is not shown",
+  "%s is not on GitHub, and what run would not send is not shown",
   async (repository) => {
     const file = await movedTo(repository);
     const { exitCode, stdout, stderr } = await runCommand(replayCommand, [file, "--notification", "-"], notification("", status));
@@ -100,7 +100,7 @@ test.each(["https://gitlab.com/group/sub/s01", "https://gitlab.com/acme/s01", "h
   },
 );
 
-test("GHE_HOST says which GitHub run speaks to; without it the recording's own is taken", async () => {
+test("GHE_HOST selects the GitHub that run uses; the default is the recording's host", async () => {
   const file = await movedTo("https://github.acme.example/acme/s01");
   const urlsWith = async (env: Record<string, string>) => {
     const { stdout } = await runCommand(replayCommand, [file, "--notification", "-"], notification("", status), env);
@@ -111,7 +111,7 @@ test("GHE_HOST says which GitHub run speaks to; without it the recording's own i
   expect(await urlsWith({ GHE_HOST: "acme.ghe.com" })).toEqual(new Set());
 });
 
-test("a Notification that is about none of the recording's GitRepos is named", async () => {
+test("a Notification that selects none of the recording's GitRepos is named", async () => {
   const destinations = `
     - { name: hook, webhook: { url: "https://hooks.example.com/x" } }`;
   const elsewhere = notification("namespace: elsewhere", destinations);
@@ -151,7 +151,7 @@ test.each(["0.16.1-01-first-deploy", "0.13.15-02-second-commit"])(
 test.each([
   ["beside-gitea/keep", "edge"],
   ["0.16.1-05b-fix-while-an-agent-is-away", "display-d2"],
-])("only the agent that went silent within %s is reported", async (name, cluster) => {
+])("only the agent that stopped checking in within %s is reported", async (name, cluster) => {
   const lines = await replayedAs(name, "ClusterOffline");
   expect(lines.filter((it) => it.startsWith("ClusterOffline"))).toEqual([`ClusterOffline ${cluster}`]);
 });

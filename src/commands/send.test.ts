@@ -50,7 +50,7 @@ test("--name is in the event and the stream", async () => {
   expect(JSON.parse(request?.body ?? "")).toMatchObject({ data: { installation: "prod" } });
 });
 
-test("a sign-in page with 203 is a refusal", async () => {
+test("a sign-in page with 203 counts as a rejection", async () => {
   stage.receiver.behave({ kind: "status", status: 203, body: "<html><title>Sign in</title></html>" });
   const { exitCode, stderr } = await sent("--destination=plain");
   expect([exitCode, stderr]).toEqual([1, expect.stringContaining("the token is invalid or has expired")]);
@@ -79,7 +79,7 @@ describe("what send shows is what the receiver got", () => {
     for (const secret of [token, signing, got?.headers["webhook-signature"] ?? ""]) expect(stdout + stderr).not.toContain(secret);
   });
 
-  test("one JSON line a destination", async () => {
+  test("one JSON line for each destination", async () => {
     const { stdout, exitCode } = await sent("--destination=plain", "--output=json");
     const { requests, ...line } = JSON.parse(stdout) as { requests: { status: number; request: { body: string } }[] };
     expect({ exitCode, line }).toMatchInlineSnapshot(`
@@ -104,7 +104,7 @@ describe("what send shows is what the receiver got", () => {
   });
 });
 
-test("a trial has its own stream, sequence 0 and a new id each time", async () => {
+test("a test message has its own stream, sequence 0 and a new id each time", async () => {
   await sent("--destination=plain");
   await sent("--destination=plain");
   const [one, other] = stage.receiver.requests.map((it) => it.headers);
@@ -117,7 +117,7 @@ test("a trial has its own stream, sequence 0 and a new id each time", async () =
   expect(JSON.parse(stage.receiver.requests[0]?.body ?? "")).toMatchObject({ sequence: 0 });
 });
 
-test("what was not delivered: 1, and why", async () => {
+test("an undelivered message gives exit code 1 and the reason", async () => {
   const told: string[] = [];
   const arrangements: readonly [destination: string, behaviour: Parameters<ReceiverWorld["behave"]>[0]][] = [
     ["chat", { kind: "ok" }],
@@ -168,7 +168,7 @@ test("a destination that does not subscribe to the event sends nothing, with exi
   `);
 });
 
-test("the cluster is not asked where nothing of it is needed", async () => {
+test("the cluster is not read unless it is needed", async () => {
   const { exitCode } = await sent("--destination=plain", `--kubeconfig=${stage.missingKubeconfig}`);
   expect(exitCode).toBe(0);
 });

@@ -76,7 +76,7 @@ function listDestinations(tests: readonly TestMessage[]): readonly string[] {
   return [...new Set(tests.map((it) => it.rule.destination))];
 }
 
-/** The results of a trial: the value in `--output json`, and the text for users. */
+/** The results of a test message: the value in `--output json`, and the text for users. */
 const resultLabels = {
   delivered: "was delivered",
   refused: "was not delivered",
@@ -89,7 +89,7 @@ function getResult({ outcome, skipReason }: SendTestResult): keyof typeof result
   return outcome.kind === "delivered" || outcome.kind === "unknown" ? outcome.kind : "refused";
 }
 
-/** Why the message was not delivered, or a remark on its delivery; "" if there is neither. */
+/** Why the message was not delivered, or a note on its delivery; "" if there is neither. */
 function getReason({ outcome, skipReason }: SendTestResult): string {
   if (outcome.kind === "retry") return `${outcome.reason}; send does not retry, but the installed Signalman would`;
   if (outcome.kind !== "delivered") return outcome.reason;
@@ -119,7 +119,7 @@ function formatJson(
   return `${JSON.stringify({ ...json, ...(warnings.length > 0 && { warnings: warnings.map(formatWarning) }) })}\n`;
 }
 
-/** The result of a trial as one line for standard error. */
+/** The result of a test message as one line for standard error. */
 function formatResultLine(sent: SendTestResult, test: TestMessage): string {
   const { outcome } = sent;
   const reason = toOneLine(getReason(sent));

@@ -22,7 +22,7 @@ describe("the manifest flow", () => {
     expect(objects.read(kinds.secret, { namespace: "ops", name: "signalman-github-app" })).toHaveProperty("data.APP_ID");
   });
 
-  test("registers what app.yml says, stores the keys as deploy/ reads them, and prints none", async () => {
+  test("registers the App of app.yml, stores the keys as deploy/ reads them, and prints none", async () => {
     const { terminal, exitCode } = startSetup(
       "--organization=acme",
       "--app-name=Signalman of acme",
@@ -83,7 +83,7 @@ describe("the manifest flow", () => {
     expect(terminal.text).toContain("--set name=prod");
   });
 
-  test("without a public address the App has no webhook, and nothing is to be done about that", async () => {
+  test("without a public URL the App has no webhook, and needs no further step", async () => {
     const { terminal, exitCode } = startSetup();
     await followManifest(await terminal.page);
     expect(await exitCode).toBe(0);
@@ -93,13 +93,13 @@ describe("the manifest flow", () => {
         manifest: { name: expect.stringMatching(/^Signalman [0-9a-f]{6}$/) as string, hookUrl: "", events: [] },
       },
     ]);
-    // For who may write checks GitHub opens a check suite on each push (github-facts §1.2).
+    // GitHub opens a check suite on each push for every App that may write checks (github-facts §1.2).
     expect(github.world.manifests.registered[0]?.manifest.permissions).not.toHaveProperty("checks");
     expect(Object.keys(readSecretData())).toEqual(["APP_ID", "PRIVATE_KEY", "GITHUB_API_URL"]);
     expect(terminal.text).not.toMatch(/webhook|--no-app|publicUrl/);
   });
 
-  test('with checks and no public address the webhook is on, so that GitHub lists clicks on "Re-run"', async () => {
+  test('with checks and no public URL the webhook is on, so that GitHub lists clicks on "Re-run"', async () => {
     const { terminal, exitCode } = startSetup("--with=checks");
     await followManifest(await terminal.page);
     expect(await exitCode).toBe(0);
@@ -111,7 +111,7 @@ describe("the manifest flow", () => {
 });
 
 describe("which requests are accepted", () => {
-  test("only what this page asked for: a wrong state, no code, another host name or path are refused, and the flow goes on", async () => {
+  test("a wrong state, a missing code, and another host name or path are rejected, and the flow continues", async () => {
     const { terminal, exitCode } = startSetup();
     const page = await terminal.page;
     const { origin, port } = new URL(page);
@@ -129,7 +129,7 @@ describe("which requests are accepted", () => {
     expect(await exitCode).toBe(0);
   });
 
-  test("a code is taken once, and one that GitHub does not know ends the flow", async () => {
+  test("a code is accepted once, and one that GitHub rejects ends the flow", async () => {
     const { terminal, exitCode } = startSetup();
     const page = await terminal.page;
     const form = await startForm(page);
@@ -145,7 +145,7 @@ describe("which requests are accepted", () => {
     expect(github.world.requests.filter((it) => it.method === "POST")).toHaveLength(1);
   });
 
-  test("it is served on 127.0.0.1 alone, loads nothing and is kept nowhere", async () => {
+  test("the page is served only on 127.0.0.1, loads nothing and is not cached", async () => {
     const { terminal, exitCode, stop } = startSetup();
     const page = await terminal.page;
     expect(new URL(page).hostname).toBe("127.0.0.1");
@@ -164,7 +164,7 @@ describe("which requests are accepted", () => {
 });
 
 describe("before anything is registered", () => {
-  test("a Secret that is there is never overwritten", async () => {
+  test("an existing Secret is never overwritten", async () => {
     objects.create(kinds.secret, { metadata: { name: "signalman-github-app" }, data: {} }, { nowMs: 0, namespace: "signalman" });
     const { terminal, exitCode } = startSetup();
     expect(await exitCode).toBe(1);
@@ -186,7 +186,7 @@ describe("before anything is registered", () => {
     );
   });
 
-  test("misuse is 2", async () => {
+  test("wrong usage gives exit code 2", async () => {
     const tooLong = startSetup(`--app-name=${"x".repeat(35)}`);
     expect(await tooLong.exitCode).toBe(2);
     const operand = startSetup("shop");

@@ -29,7 +29,7 @@ async function register({ settings, connections, signal, env, stdout, printNote 
   await secret.prepare(signal, () => stdout.write(`Created the namespace ${secret.namespace}.\n`));
   const { unguardedFetch: fetch } = await connections.http();
   const gitHub = { apiUrl: getOwnGitHubUrls(settings).apiUrl, fetch, now: () => systemClock.now() };
-  // The browser may have a proxy that this process lacks. It would then register an App whose keys cannot be fetched.
+  // The browser may use a proxy that this process does not have. It would then register an App whose keys cannot be fetched.
   await checkGitHubReachable(gitHub, signal);
   const { organization, port } = settings;
   const owner = organization === "" ? "" : `/organizations/${encodeURIComponent(organization)}`;
@@ -69,7 +69,7 @@ interface SetupContext {
   readonly remedies: RemedyBuilder;
 }
 
-/** How a try ended. After "again", the page asks once more, and `text` is what holds if the user gives up. */
+/** The result of one attempt. After "again", the page retries, and `text` is the message to print if the user gives up. */
 interface AttemptResult extends RegistrationResult {
   readonly text: string;
   /** With "again": what went wrong. */
@@ -77,7 +77,7 @@ interface AttemptResult extends RegistrationResult {
 }
 
 /**
- * Makes the function that exchanges the code and stores the keys. It can be called again, and goes on where it stopped. A call
+ * Returns the function that exchanges the code and stores the keys. It can be called again, and resumes where it stopped. A call
  * cannot be cancelled: the App exists, and GitHub returns its keys only once.
  */
 function createCompleter(context: SetupContext): (code: string) => Promise<AttemptResult> {
@@ -94,7 +94,8 @@ function createCompleter(context: SetupContext): (code: string) => Promise<Attem
       await secret.store(app, getSecretVariables(settings));
     } catch (error) {
       const problem = `${app.name} is registered (${app.url}), but its keys could not be stored in Secret ${secret.name}: ${describeError(error)}.`;
-      // Even a refusal can pass, because somebody can grant the right meanwhile. Only another Secret of that name stays.
+      // Even a denied request can be retried, because somebody may grant the permission meanwhile. Only an existing Secret of
+      // that name is permanent.
       return toFailedAttempt({ problem, remedy: manualRemedy, canRetry: !hasStatus(error, 409) });
     }
     const installUrl = `${app.url}/installations/new`;

@@ -30,7 +30,7 @@ const ofTeam = sampleHistory({
 const everything = [...stagedHistories, ofTeam];
 
 describe("the table of apps and stages", () => {
-  test("has trouble first, and needs only one list of each kind", async () => {
+  test("has unhealthy apps first, and needs only one list of each kind", async () => {
     const { shown, api } = await historyTerminal(everything);
     expect(await shown(statusCommand, "-n", "fleet-default")).toMatchInlineSnapshot(`
       "APP   STAGE    RUNNING  SINCE       STATE           GATE                  TITLE
@@ -97,7 +97,7 @@ describe("the table of apps and stages", () => {
     ]);
   });
 
-  test("unpacks no rollouts, so their number does not slow it", () => {
+  test("decompresses no rollouts, so their number does not slow it", () => {
     const packed = everything.map((it) => Object.defineProperty({ ...it }, "rollouts", { get: () => expect.unreachable() }));
     const view = { now: stagedNowMs, offsetAt: () => 0, width: 100, showsNamespaces: true };
     const { text, json } = askHistory("status", packed, { view });
@@ -125,7 +125,7 @@ test.each([
   expect(apps.map((it) => it.name).join(" ")).toBe(names);
 });
 
-test("without -n, the table names the namespaces, and a reader who may not list all gets that of the context", async () => {
+test("without -n, the table names the namespaces, and a user who may not list all gets that of the context", async () => {
   const { shown, api } = await historyTerminal(everything);
   expect(await shown(statusCommand)).toMatch(/^NAMESPACE .*^team-a +blog/ms);
   const fault = { kind: "status", code: 403, reason: "Forbidden", message: "forbidden" } as const;
@@ -165,7 +165,7 @@ describe("where a change is", () => {
     `);
   });
 
-  test("a reverted or failed one does not run, and one before the history is not known", async () => {
+  test("a reverted or failed one is not running, and one before the history is unknown", async () => {
     const { shown } = await historyTerminal(stagedHistories);
     const answers = [];
     for (const number of ["9", "13", "7"]) answers.push(await shown(statusCommand, "--pull-request", number));
@@ -243,7 +243,7 @@ describe("where a change is", () => {
   });
 });
 
-test("wrong usage says what is allowed, and asks no cluster", async () => {
+test("a usage error lists what is allowed, without reading the cluster", async () => {
   const { shown, api } = await historyTerminal(everything);
   const calls = [
     ["--pull-request", "twelve"],

@@ -54,7 +54,7 @@ export const statusHandler: HistoryHandler = ({ queryPullRequest, queryCommit, q
 
 export const statusCommand = defineHistoryCommand("status", statusHandler);
 
-/** Only a GitRepo's former history knows the changes from before its stages had histories of their own. */
+/** Only a GitRepo's legacy history has the changes from before its stages had their own histories. */
 function addLegacyApps(changeRef: ChangeQuery, apps: StatusApps, all: readonly RolloutHistory[]): StatusApps {
   const histories = apps.gitRepoApps.flatMap(({ stages }) => stages.map((it) => it.history));
   const legacy = listRetiredAllClusterHistories(histories, listRetiredHistories(all));

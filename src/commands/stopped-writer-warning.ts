@@ -1,7 +1,7 @@
 import { formatRoughDuration } from "./explain/duration.ts";
 import type { StoppedWriter } from "./history-writers.ts";
 
-/** The warning above an answer whose histories nobody writes, in the terminal and on the board. */
+/** The warning that the histories are no longer being written, for the terminal and the board. */
 export function formatStoppedWriter(
   { lease, lastSeenMs, gitRepos }: StoppedWriter,
   now: number,

@@ -9,7 +9,7 @@ import { createWaitHost } from "./wait/wait-host.ts";
 useGitHub();
 
 describe("what happens while it waits", () => {
-  /** A clock that jumps to the next look; what the story says for a second happens before that look. */
+  /** A clock that jumps to the next poll. The events scheduled for a second happen before that poll. */
   async function followed(story: Readonly<Record<number, () => void>>, timeoutMs = 120_000) {
     let nowMs = testStartMs;
     const events = Object.entries(story).map(([second, happens]) => ({ atMs: testStartMs + Number(second) * 1_000, happens }));
@@ -63,7 +63,7 @@ describe("what happens while it waits", () => {
     });
   });
 
-  test("what is unchanged costs nothing of GitHub's hourly limit", async () => {
+  test("unchanged responses do not count against GitHub's hourly limit", async () => {
     post("pending", "Waiting for Fleet to apply this commit");
     const before = github.world.rateLimits.state("user ada", "core").remaining;
     await followed({}, 600_000);
@@ -71,14 +71,14 @@ describe("what happens while it waits", () => {
     expect(github.world.rateLimits.state("user ada", "core").remaining).toBe(before - 1);
   });
 
-  test("neither does the search for a newer commit", async () => {
+  test("nor does the search for a newer commit", async () => {
     await github.shop.git.commit({ "values.yaml": "two" });
     await followed({});
     // Once each: two commits' statuses, the repository, the branch's head, its relation, its range, a pull request, two diffs.
     expect(github.world.requests.filter((it) => it.status !== 304)).toHaveLength(9);
   });
 
-  test("each diff is asked for once, although the branch moves and a request fails", async () => {
+  test("each diff is requested once, although the branch moves and a request fails", async () => {
     const commits = [github.first];
     for (const name of ["two", "three"]) commits.push(await github.shop.git.commit({ [name]: name }));
     const [, second = "", third = ""] = commits;
@@ -143,7 +143,7 @@ describe("what happens while it waits", () => {
 });
 
 describe("the command", () => {
-  test("exit code 0 where it runs, 1 where it failed, 3 where the time is up", async () => {
+  test("exit code 0 if deployed, 1 if failed, 3 after the timeout", async () => {
     post("pending", "1/2 clusters ready");
     expect(await called({})).toEqual({
       exitCode: 3,
@@ -174,7 +174,7 @@ describe("the command", () => {
     expect(github.world.requests).toEqual([]);
   });
 
-  test("GitHub's refusals have exit code 2 and name the remedy", async () => {
+  test("a request that GitHub rejects gives exit code 2 and the remedy", async () => {
     expect((await called({ repository: "acme/shpo" })).stderr).toContain("The repository acme/shpo");
     expect((await called({}, { GITHUB_TOKEN: "old" })).stderr).toContain("GitHub rejected the token (401)");
 

@@ -13,7 +13,7 @@ const exitCodes: Readonly<Record<WaitResult["kind"], number>> = { deployed: 0, f
  * change. Only calls the git host, with the workflow's token. Exit codes:
  * - 0: deployed, possibly as part of a newer commit
  * - 1: failed, reverted or rolled back
- * - 2: wrong usage, or the host refuses the request
+ * - 2: wrong usage, or the host rejects the request
  * - 3: timed out
  */
 export const waitCommand = defineCommand("wait", async ({ settings, connections, signal, stdout, printNote, rejectSettings }) => {

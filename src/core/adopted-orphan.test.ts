@@ -4,7 +4,7 @@ import { CorePlayer } from "../../test/support/samples/core-player.ts";
 import { modifiedRollout, put } from "../../test/support/samples/rollout-inputs.ts";
 import type { CoreInput } from "./step.ts";
 
-test("a deleted GitRepo's stream that a former holder stored late is forgotten like any other orphan", () => {
+test("a deleted GitRepo's stream that a previous Lease holder stored late is deleted like any other orphan", () => {
   const object = notification([{ name: "hook", webhook: { url: "https://hooks.example.com" } }], "failure");
   const notified: CoreInput = { kind: "notification", change: { kind: "put", object } };
   const rollout = { gitRepo: "shop", commit: shaOf("a"), repo: "https://git.example.com/acme/shop.git", clusters: ["c0"] };

@@ -1,6 +1,6 @@
-/** Limits that several files share; any other number is declared beside its use. Durations end in Ms, sizes in Bytes or Max. */
+/** Limits that several files share; any other number is declared next to its use. Durations end in Ms, sizes in Bytes or Max. */
 export const limits = {
-  /** In code points. GitHub refuses a longer description with 422 (github-facts §1.1). */
+  /** In code points. GitHub rejects a longer description with 422 (github-facts §1.1). */
   statusDescriptionMax: 140,
   /** A condition's message is shown in one line or one fenced block. Fleet's messages can reach 1 MB. */
   conditionMessageMax: 2_000,
@@ -14,7 +14,7 @@ export const limits = {
   pullRequestsMax: 100,
   /** GitRepos whose rules and parsed addresses are cached. Beyond this a cache is cleared and refilled on demand. */
   cachedGitReposMax: 10_000,
-  /** GitHub cuts requests at 10 s: an attempt of unknown outcome is settled after that (github-facts §1.7). */
+  /** GitHub aborts requests after 10 s, so an attempt with an unknown outcome has ended by then (github-facts §1.7). */
   gitHubRequestMs: 10_000,
   /** Fleet's default (fleet-facts §2.4). */
   checkinIntervalDefaultMs: 900_000,
@@ -24,25 +24,25 @@ export const limits = {
   // -- core/git
   /** Fleet may poll before the host's API shows a commit; until then it is "unknown for now". */
   commitUnknownForNowMs: 300_000,
-  /** A commit or repository that is not on its host is asked for again hourly. */
+  /** A commit or repository that is not on its host is queried again hourly. */
   queryAgainMs: 3_600_000,
-  /** While a commit is unknown for now, the host is asked this often. */
+  /** While a commit is unknown for now, the host is queried this often. */
   queryUnknownCommitMs: 10_000,
-  /** The end of the exponential backoff for a history request that failed. */
+  /** The cap of the exponential backoff for a history request that failed. */
   queryRetryMaxMs: 300_000,
-  /** A question that no report waits for (`isRoutine`) is asked this often, and no sooner after a failure. */
+  /** A query that no report waits for (`isRoutine`) is repeated this often, and no sooner after a failure. */
   routineQueryMs: 300_000,
-  /** Answered and open questions that are remembered; an answered one costs some 200 bytes. */
+  /** Completed and pending queries that are cached; a completed one costs about 200 bytes. */
   gitQueriesMax: 20_000,
   // -- core/delivery
   /**
-   * A GitRepo that is already deployed at first sight is not news, unless it was created within this time. A cut watch or a
-   * killed process recovers within this time.
+   * A GitRepo that is already deployed when first observed is not reported, unless it was created within this time. A dropped
+   * watch or a killed process recovers within this time.
    */
   newGitRepoMs: 60_000,
   /** The pause before the first retry. It doubles with each failure, with jitter. */
   retryMinMs: 1_000,
-  /** A message is given up after this, but only under `order: every` or if it is the last one about a deleted GitRepo. */
+  /** A message is abandoned after this time, but only under `order: every` or if it is the last one about a deleted GitRepo. */
   giveUpMs: 259_200_000,
   /** Secrets are not watched. So a message whose error a Secret can fix, as for any webhook, is tried again within this time. */
   parkedSecretMs: 300_000,
@@ -50,15 +50,18 @@ export const limits = {
   parkedMs: 3_600_000,
   /** After an unknown outcome, writes wait until this long after the attempt began. GitHub ends requests by then. */
   unknownOutcomeMs: 10_000,
-  /** After a follow-up without an answer, its stream waits this long. Proxies commonly give up on a request after 60 s. */
+  /** After a follow-up without a response, its stream waits this long. Proxies commonly time out after 60 s. */
   lateFollowUpMs: 60_000,
   /** Requests in flight to one host, from all webhooks that go there. */
   hostInFlightMax: 64,
-  /** Messages in flight to one owner on a host. Writes go one a second, and an outcome cannot overtake a message in flight. */
+  /**
+   * Messages in flight to one owner on a host. Writes are sent at one per second, and an outcome cannot overtake a message in
+   * flight.
+   */
   ownerInFlightMax: 8,
   /**
-   * Questions in flight for one owner on a host. Questions about the order and about details each have this limit. Together with
-   * the messages in flight, that is far below GitHub's limit of 100 concurrent requests.
+   * Queries in flight for one owner on a host. Queries for commit order and for details each have this limit. Together with the
+   * messages in flight, that is far below GitHub's limit of 100 concurrent requests.
    */
   ownerQueriesMax: 8,
   /**
@@ -83,9 +86,9 @@ export const limits = {
   summaryMax: 300,
   /** GitHub's limit is 65,536 of an unnamed unit; this value fits whichever unit it is (github-facts §1.4). */
   commentBodyMax: 60_000,
-  /** GitHub shows environments as labels; 255 is what its web page takes. */
+  /** GitHub shows environments as labels; its web page accepts 255 characters. */
   environmentMax: 255,
-  /** A template as written, in UTF-16 units; the longest of our presets has 2,000. */
+  /** A template's source, in UTF-16 units; the longest of our presets has 2,000. */
   templateSourceMax: 32_768,
   /** Nesting of lists and objects in a template's data: the documented object has 5 levels, and printing recurses. */
   templateDataDepthMax: 100,
@@ -93,11 +96,11 @@ export const limits = {
   retryAfterMaxMs: 3_600_000,
 
   // -- kubernetes, telemetry
-  /** Objects asked for in one page: at 5 to 15 KB each a page is about 1 MB. */
+  /** Objects requested in one page: at 5 to 15 KB each, a page is about 1 MB. */
   kubernetesPageItemsMax: 100,
-  /** One object as JSON: etcd takes 1.5 MB by default, and JSON may need more room than what is stored. */
+  /** One object as JSON: etcd accepts 1.5 MB by default, and JSON may be larger than the stored form. */
   kubernetesObjectBytesMax: 8_388_608,
-  /** A watch that lasted this long before it was cut is opened again at once. */
+  /** A watch that lasted this long before it was dropped is reopened immediately. */
   watchShortMs: 10_000,
   /** A watch that lasts this long resets the count of failures. */
   watchHealthyMs: 60_000,
@@ -131,7 +134,7 @@ export const limits = {
   labelValueMax: 63,
   /** The length that browsers, proxies and servers all accept. */
   urlMax: 2_048,
-  /** Servers take 8 KiB for all headers together. Our own headers and 20 values of this length stay well below that. */
+  /** Servers accept 8 KiB for all headers together. Our own headers and 20 values of this length stay well below that. */
   headerValueMax: 256,
   /** Aliases of one YAML document: enough for any real file, and too few to make a small one huge. */
   yamlAliasesMax: 100,
@@ -145,7 +148,10 @@ export const limits = {
   jobFailedMs: 5_000,
   /** The shortest grace for an error of a bundle or cluster: harmless errors were seen to last 7.3 s (fleet-facts §1.6). */
   errorGraceMinMs: 10_000,
-  /** After this, a refusal (Accepted=False) is attributed to the polled commit. Blips of 0.5 s were seen (fleet-facts §1.6). */
+  /**
+   * After this time, a rejection (Accepted=False) is attributed to the polled commit. Blips of 0.5 s were seen (fleet-facts
+   * §1.6).
+   */
   rejectedMs: 5_000,
   /** `status.commit` was seen up to 283 ms before its Job (fleet-facts §1.6). So a Job counts as absent only after this time. */
   watchLagMs: 2_000,

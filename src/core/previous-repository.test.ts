@@ -10,7 +10,7 @@ const missing: SendOutcome = { kind: "park", code: "NotFound", reason: "GitHub 4
 const down: SendOutcome = { kind: "retry", reason: "GitHub 502", notBeforeMs: 0, endpointUntilMs: 0, endpoint: "answered" };
 const delivered: SendOutcome = { kind: "delivered" };
 
-/** The GitRepo "shop" waits for its cluster in the mistyped repository, whose host answers with `former`. */
+/** The GitRepo "shop" waits for its cluster in the mistyped repository, whose host responds with `former`. */
 function story(commitStatus: object, former: SendOutcome) {
   const object = notification([{ name: "status", github: { commitStatus } }], "failure");
   const world = (repo: string): CoreInput[] => [
@@ -49,7 +49,7 @@ describe.each([
     expect(player.report?.failing).toEqual({ code, message: `${reason} (${subject}, destination "status")` });
   });
 
-  test.each(["while it runs", "while it is stopped"])("leaves nothing behind in a repository that refused it: %s", (when) => {
+  test.each(["while it runs", "while it is stopped"])("leaves nothing behind in a repository that denied access: %s", (when) => {
     const { player, correct, restart, waiting } = story(commitStatus, missing);
     if (when === "while it runs") correct();
     else restart();

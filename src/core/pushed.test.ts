@@ -10,7 +10,7 @@ const pair = { repository, base: "a", head: "b" };
 const pushed: CoreInput = { kind: "pushed", repository, commits: [{ sha: "b", parents: ["a"] }] };
 const gitReposOf = (repo: string) => modifiedRollout({ gitRepo: "shop", commit: shaOf("shop"), repo, clusters: ["c0"] });
 
-/** The pushed commit's relation to its parent after the core has taken these inputs, turn by turn. */
+/** The pushed commit's relation to its parent after the core has handled these inputs, step by step. */
 function relationAfter(...turns: readonly (readonly CoreInput[])[]) {
   const state = newCoreState({ shard: "", repositoryPolicy: allowAnyRepository });
   let answers: CoreInput[] = [{ kind: "loaded", documents: [] }, { kind: "synced" }];
@@ -24,7 +24,7 @@ function relationAfter(...turns: readonly (readonly CoreInput[])[]) {
 
 describe("a push", () => {
   test.each(["https://github.com/acme/shop", "git@github.com:ACME/Shop.git", "ssh://git@ssh.github.com:443/acme/shop.git"])(
-    "to a GitRepo's repository, in any spelling, is remembered: %s",
+    "to a GitRepo's repository, in any spelling, is cached: %s",
     (repo) => {
       expect(relationAfter(gitReposOf(repo), [], [pushed])).toBe("ahead");
     },

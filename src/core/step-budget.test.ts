@@ -23,8 +23,8 @@ const rolloutInputs = Array.from({ length: gitReposCount }, (_, index) => modifi
 const clusterInputs = put({ ...cluster("c0"), kind: "Cluster" }, "c0");
 const playerWith = (first: CoreInput) => new CorePlayer(first, ...clusterInputs, ...rolloutInputs);
 
-describe("a change that touches every GitRepo", () => {
-  test("is judged in turns, so that the event loop is not blocked, and every message is still sent", () => {
+describe("a change that affects every GitRepo", () => {
+  test("is evaluated over several steps, so that the event loop is not blocked, and every message is still sent", () => {
     const player = playerWith(noticed("https://hooks.example.com/a", "failure", 1));
     const before = player.sent.length;
     const answers = player.turn(noticed("https://hooks.example.com/a", "ignore", 2));
@@ -47,7 +47,7 @@ describe("a change that touches every GitRepo", () => {
   });
 });
 
-test("a GitRepo on 1,000 clusters is judged at once after a quiet time, and then once for all changes of 50 ms", () => {
+test("a GitRepo on 1,000 clusters is evaluated immediately after an idle time, and then once for all changes within 50 ms", () => {
   const rollout = { ...rolloutOf(0), clusters: Array.from({ length: 1_000 }, (_, index) => `c${index}`) };
   const reportOf = (name: string, stage: "applied" | "ready") => put(bundleDeployment(rollout, name, stage), `on-${name}`);
   const player = new CorePlayer(

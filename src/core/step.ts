@@ -79,17 +79,17 @@ export type CoreInput =
 const reportedInputs: ReadonlySet<CoreInput["kind"]> = new Set<CoreInput["kind"]>(["synced", "sent", "answered"]);
 
 /**
- * Takes a batch of inputs and returns the effects to perform now (their types state the contract). Observe → decide → act →
- * learn: inputs update the inventory, touched GitRepos are judged, their streams are considered, and due effects are returned.
+ * Applies a batch of inputs and returns the effects to perform now (their types state the contract). Inputs update the inventory,
+ * the affected GitRepos are evaluated, their streams are updated, and the due effects are returned.
  *
- * Mutates the state that it owns. Nothing is decided before "synced": a half-read world looks like a deleted one.
+ * Mutates the state that it owns. Nothing is decided before "synced", because objects that are not listed yet would look deleted.
  */
 export function step(state: CoreState, inputs: readonly CoreInput[], now: number): CoreEffect[] {
   const effects: CoreEffect[] = [];
   for (const input of inputs) effects.push(...handleInput(state, input, now));
   if (inputs.some((it) => reportedInputs.has(it.kind))) state.isReportDue = true;
   if (inputs.some((it) => it.kind === "notification")) scheduleStatusReport(state, now);
-  // The process is stopping, and the next one cannot know the send times of streams that are deleted by then.
+  // The process is stopping, and the next one cannot recover the send times of streams that are deleted by then.
   if (inputs.some((it) => it.kind === "flush")) scheduleStatusReport(state, now, 0);
   if (!state.isSynced) return effects;
   if (state.notifications.edited.size > 0) applyNotificationChanges(state, now);
@@ -254,12 +254,12 @@ function handleRecordChange(state: CoreState, change: RecordChange, now: number)
   if (kind === "ClusterGroup") scheduleClusterCheck(state);
   // A target may have got its first cluster, or lost its last.
   if (kind === "ClusterGroup" || (kind === "Cluster" && checkedIn === null)) state.isReportDue = true;
-  // The inventory knows no GitRepo of a cluster that has lost all its bundles.
+  // The inventory has no GitRepo for a cluster that has lost all its bundles.
   if (kind === "Cluster" && change.kind === "remove")
     for (const [uid, { absences }] of state.memories) if (absences.untargeted.length > 0) state.toEvaluate.add(uid);
 }
 
-/** Follows a GitRepo that was created, changed or deleted. */
+/** Handles a GitRepo that was created, changed or deleted. */
 function handleGitRepoChange(state: CoreState, uid: string, now: number): void {
   const after = state.inventory.view(uid)?.gitRepo ?? null;
   const before = state.gitRepos.replace(uid, after);
@@ -273,7 +273,7 @@ function handleGitRepoChange(state: CoreState, uid: string, now: number): void {
 function recheckSiblings(state: CoreState, before: GitRepoRecord | null, after: GitRepoRecord | null): void {
   if (!state.isSynced || hasSameRules(before, after)) return;
   invalidateAppNames(state, before, after);
-  // Another receiver may now report an app of a silent cluster.
+  // Another receiver may now report an app of an offline cluster.
   scheduleClusterCheck(state);
   for (const gitRepo of [before, after].filter((it) => it !== null)) {
     recheckRules(state, gitRepo);

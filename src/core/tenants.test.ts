@@ -31,7 +31,7 @@ function gitRepo(namespace: string, fields: Partial<GitRepoRecord> = {}): CoreIn
   return { kind: "fleet", change: filterByShard({ kind: "put", record }, "") };
 }
 
-/** The namespaces whose streams are at work. */
+/** The namespaces that have active streams. */
 function writers({ state }: CorePlayer): string[] {
   return [...state.delivery.streams.values()].filter((it) => it.orphanedFor === "").map((it) => it.identity.gitRepoNamespace);
 }
@@ -86,7 +86,7 @@ describe("a gate with a name of its own", () => {
     expect(writers(core)).toEqual(["a-team"]);
   });
 
-  test("is kept against the text to which the name is cut", () => {
+  test("is also reserved in its truncated form", () => {
     const name = "x".repeat(250);
     const cut = formatStatusContext({ name: "", markName: `promote/${name}` });
     const core = new CorePlayer(

@@ -17,7 +17,7 @@ const shop = {
 };
 const helmOp = put(shop, "op");
 
-test("a process that may not read HelmOps any more does not take them for deleted; one that may does", () => {
+test("a process that may no longer read HelmOps does not treat them as deleted; one that may read them does", () => {
   const player = new CorePlayer(notified, ...helmOp);
   expect(player.sent).toHaveLength(1);
   player.restart(notified, { kind: "synced", seesHelmOps: false });

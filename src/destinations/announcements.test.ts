@@ -31,7 +31,7 @@ async function show(row: CommentRow, body = ""): Promise<string> {
   return (await commentDestination.apply(attempt, under.io({ getRows: () => [row] }), neverAborted)).kind;
 }
 
-test("a comment with a template of the user's is announced too, and keeps its text", async () => {
+test("a comment with a custom template is announced too, and keeps its text", async () => {
   for (const row of [deployed, failed, failed]) {
     await show(row, "{{#each rows}}{{label}}{{/each}}");
     under.restart();
@@ -44,7 +44,7 @@ test("a comment with a template of the user's is announced too, and keeps its te
   ]).toEqual([1, "❌ Failed"]);
 });
 
-test("an edit that is refused after the announcement does not repeat that, nor does it hide the next failure", async () => {
+test("an edit that is rejected after the announcement neither repeats it nor hides the next failure", async () => {
   await show(deployed);
   under.github.world.fault({ kind: "secondaryLimit", times: 1, match: { method: "PATCH" } });
   expect([await show(failed), mentions()]).toEqual(["retry", 1]);
@@ -54,7 +54,7 @@ test("an edit that is refused after the announcement does not repeat that, nor d
   expect(comments().map((it) => it.body.includes("@bob"))).toEqual([false, false, true]);
 });
 
-test("an announcement that is refused is tried again", async () => {
+test("a rejected announcement is retried", async () => {
   await show(deployed);
   under.github.world.fault({ kind: "secondaryLimit", times: 1, match: { method: "POST" } });
   expect([await show(failed), mentions(), await show(failed), mentions()]).toEqual(["retry", 0, "delivered", 1]);
@@ -68,7 +68,7 @@ test("an announcement that somebody deleted does not come back", async () => {
   expect(comments()).toHaveLength(1);
 });
 
-test("if the comment was deleted, its successor brings the news", async () => {
+test("if the comment was deleted, the new comment reports the failure", async () => {
   await show(deployed);
   under.github.shop.issueComments.delete(comments()[0]!.id);
   await show(failed);
@@ -87,7 +87,7 @@ const edits = () => under.github.world.requests.filter((it) => it.method === "PA
 test.each([
   [deployed, "✅ shop is deployed to 3 clusters"],
   [sampleRow({ state: "reverted", by: "#3" }), "↩️ This change to shop was reverted on 3 clusters by #3"],
-])("when the failure ends, the announcement says so and mentions nobody: %#", async (row, verdict) => {
+])("when the failure is resolved, the announcement shows that and mentions nobody: %#", async (row, verdict) => {
   for (const it of [deployed, failed, { ...failed, failed: 2 }, sampleRow({ state: "inProgress" })]) await show(it);
   expect(announced()?.[0]).toBe("@bob ❌ shop failed");
   await show(row);
@@ -103,7 +103,7 @@ test("an updated announcement does not stay green when the same failure returns"
   expect([announced()?.[0], mentions(), comments().length]).toEqual(["**Now:** ❌ shop failed", 0, 2]);
 });
 
-test("an update that is refused is tried again, also by a new process", async () => {
+test("a rejected update is retried, even by a new process", async () => {
   for (const row of [deployed, failed]) await show(row);
   under.github.world.fault({ kind: "secondaryLimit", times: 1, match: { method: "PATCH" } });
   expect(await show(deployed)).toBe("retry");

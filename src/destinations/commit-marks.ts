@@ -17,7 +17,7 @@ import type { WritePriority, HostedRepository, HostFailure } from "../ports/git-
 export interface MarkContent {
   /** null if there is no mark. */
   readonly state: StatusWrite["state"] | null;
-  /** All else that can differ between two marks. It is only compared. */
+  /** Everything else that can differ between two marks. It is only compared. */
   readonly text: string;
   /** The rollout that the mark belongs to, if a commit has one mark for each. */
   readonly rollout?: string;
@@ -31,15 +31,18 @@ export interface ShownMark extends MarkContent {
 
 /** One kind of mark on a commit. `markCommits` handles the commits and their order in the same way for all kinds. */
 export interface CommitMark<Hosted extends HostedRepository = HostedRepository> {
-  /** The key that separates this mark from others on the commit, such as "status" and the context. */
+  /** The key that distinguishes this mark from others on the commit, such as "status" and the context. */
   getSlot(write: StatusWrite): string;
-  /** False if the remembered mark is not the one to write to, so the host is asked again. Omitted if a slot holds only one mark. */
+  /**
+   * False if the cached mark is not the one to write to, so that it is read from the host again. Omitted if a slot holds only one
+   * mark.
+   */
   matches?(shown: ShownMark, write: StatusWrite): boolean;
   /** False if a write takes several requests. After a failed write, the state on the host is then unknown. */
   readonly isSingleRequest: boolean;
   /** What the mark shows after this write. */
   getContent(write: StatusWrite): MarkContent;
-  /** Reads the commit's mark from the host, over all pages; `noMark` if there is none. */
+  /** Reads the commit's mark from the host, across all pages; `noMark` if there is none. */
   read(hosted: Hosted, write: StatusWrite): Promise<ShownMark>;
   /** Writes the mark over `shown`, and returns the new `ShownMark.id`. */
   write(hosted: Hosted, write: StatusWrite & { readonly worth: WritePriority }, shown: ShownMark): Promise<number>;
@@ -49,12 +52,11 @@ export interface CommitMark<Hosted extends HostedRepository = HostedRepository> 
 export const noMark: ShownMark = { id: 0, state: null, text: "" };
 
 /**
- * Performs the `writes` of a message (see `listStatusWrites`), one at a time in each slot (repository, sha, mark).
- * A write is skipped if the host already shows the same text. Each write is remembered. If a slot's content is unknown (after a
- * restart or a lost answer), the host is asked first.
- *
- * The first write that needs a retry ends the try, and the next try skips the finished writes.
- * Commits other than the running commit may be gone from the host (rebased heads, rewritten history). That only adds a remark.
+ * Performs the `writes` of a message (see `listStatusWrites`), one at a time in each slot (repository, sha, mark). A write is
+ * skipped if the host already shows the same text. Each write is cached. If a slot's content is unknown (after a restart or a
+ * lost response), it is read from the host first.
+ * The first write that needs a retry ends the attempt, and the next attempt skips the finished writes. Commits other than the
+ * running commit may be gone from the host (rebased heads, rewritten history). That only adds a note to the outcome.
  */
 export async function markCommits<Hosted extends HostedRepository>(
   mark: CommitMark<Hosted>,
@@ -85,14 +87,14 @@ interface MarkContext {
   readonly batch: MarkBatch;
 }
 
-/** The outcome of one write. `isCommitSpecific`: the host refuses marks on this commit, but may accept them on the others. */
+/** The outcome of one write. `isCommitSpecific`: the host rejects marks on this commit, but may accept them on the others. */
 type WriteOutcome = SendOutcome & { readonly isCommitSpecific?: boolean };
 
 async function writeMarks(context: MarkContext): Promise<SendOutcome> {
   const running = getRunningCommit(context.batch.attempt.message);
   const notes: string[] = [];
   let ownOutcome: SendOutcome | null = null;
-  /** The time from which the host may know a commit that it does not know yet. */
+  /** The earliest time to retry a commit that the host has not found yet. */
   let knownFromMs = 0;
   for (const write of context.batch.writes) {
     const { isCommitSpecific = false, ...outcome } = await (write.sha === running ? writeMark : writeMarkOnOtherCommit)(
@@ -110,7 +112,7 @@ async function writeMarks(context: MarkContext): Promise<SendOutcome> {
   return ownOutcome === null ? { kind: "delivered", ...joinDeliveryNotes(notes) } : delayRetry(ownOutcome, knownFromMs);
 }
 
-/** A mark on another commit than the running one is given up if the commit is gone. Only a second 404 shows that. */
+/** A mark on a commit other than the running one is abandoned if the commit is gone. Only a second 404 proves that. */
 async function writeMarkOnOtherCommit(context: MarkContext, write: StatusWrite): Promise<WriteOutcome> {
   const first = await writeMark(context, write);
   if (first.kind !== "park" || first.code !== "NotFound" || first.isCommitSpecific !== true) return first;
@@ -118,7 +120,7 @@ async function writeMarkOnOtherCommit(context: MarkContext, write: StatusWrite):
   return await writeMark(context, write);
 }
 
-/** Delays the retry until `ms`, so that another commit's outcome does not make us ask too early for an unknown commit. */
+/** Delays the retry until `ms`, so that another commit's outcome does not cause an unknown commit to be retried too early. */
 function delayRetry(outcome: SendOutcome, ms: number): SendOutcome {
   if (outcome.kind === "retry") return { ...outcome, notBeforeMs: Math.max(outcome.notBeforeMs, ms) };
   if (outcome.kind === "unknown" && outcome.settledMs !== undefined)
@@ -149,7 +151,7 @@ async function writeMark(context: MarkContext, write: StatusWrite): Promise<Writ
   const { mark, hosted, repository, batch } = context;
   const { io, attempt } = batch;
   const wanted = mark.getContent(write);
-  // Two servers can claim the same repository, and a write to one says nothing about the other.
+  // Two servers can match the same repository, and a write to one does not affect the other.
   const server = getAccountUrls(attempt.rule.account)?.apiUrl ?? "";
   const slot = server + buildCommitSlot({ repository, sha: write.sha }, mark.getSlot(write));
   return await withSettledSlot(io, slot, async (memory): Promise<WriteOutcome> => {
@@ -173,7 +175,7 @@ async function writeMark(context: MarkContext, write: StatusWrite): Promise<Writ
       const failure = io.host.classifyError(error, io.now());
       const outcome = toHostOutcome(failure, { isWrite });
       if (isWaitOutcome(outcome) && mark.isSingleRequest) {
-        // Keep what was read, or each try during the wait would read it again.
+        // Keep what was read, or each attempt during the wait would read it again.
         memory.set(shown === null ? cached : JSON.stringify(shown));
         return outcome;
       }
@@ -192,20 +194,20 @@ function isStillShown(
 ): boolean {
   if (outcome.kind === "unknown") return false;
   if (!isWrite) return true;
-  // If the host refuses an update in place, the object may be deleted or belong to another account.
+  // If the host rejects an update in place, the object may be deleted or belong to another account.
   const isGone = outcome.kind === "park" && shown.id !== 0;
   return mark.isSingleRequest && !isGone;
 }
 
-/** The priority of a write. GitHub limits writes per hour, so a commit's own outcome goes before the results of older commits. */
+/** GitHub limits writes per hour, so a commit's own outcome goes before the results of older commits. */
 function getWritePriority({ state, about }: StatusWrite, { isUnchanged }: Message): WritePriority {
   if (isUnchanged === true) return "unchanged";
-  // A gate's pending status may take a success back.
+  // A gate's pending status may revoke a success.
   if (state === "pending" && about?.gate === undefined) return "pending";
   return about === null ? "older" : "outcome";
 }
 
-/** A slot's memory from the start of a write until its outcome is known. */
+/** A slot's cached value from the start of a write until its outcome is known. */
 const unknownContent = JSON.stringify(null);
 
 function parseShown(text: string | null): ShownMark | null {
@@ -240,9 +242,9 @@ function shouldSkipWrite(
 }
 
 /**
- * Recognises errors that concern only this commit. The host's API may learn of a commit later than Fleet, so an unknown commit is
- * retried for a while. Some endpoints answer 404 instead of 422 for it. A commit with 1000 statuses accepts no more
- * (github-facts §1.1).
+ * Detects errors that affect only this commit. A commit may reach the host's API later than Fleet, so an unknown commit is
+ * retried for a while. Some endpoints return 404 instead of 422 for it. A commit with 1000 statuses accepts no more (github-facts
+ * §1.1).
  */
 function classifyCommitError(
   failure: HostFailure,

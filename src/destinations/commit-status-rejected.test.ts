@@ -38,7 +38,7 @@ function shown(sha: string): string[] {
 const gets = () => under.github.world.requests.filter((it) => it.method === "GET").length;
 
 describe("statuses that cannot be written", () => {
-  test("a commit that GitHub does not know yet is tried again soon; after 5 min it is parked", async () => {
+  test("a commit that GitHub does not have yet is retried soon; after 5 min it is parked", async () => {
     const { shop, world, advance } = under.github;
     shop.hideCommit(commit);
     const input = message("GitRepoReady");
@@ -57,7 +57,7 @@ describe("statuses that cannot be written", () => {
     expect(await apply(input)).toEqual({ kind: "delivered" });
   });
 
-  test("of several commits that GitHub does not know yet, none is asked for sooner than that: they are tried together", async () => {
+  test("several commits that GitHub does not have yet are retried together, and none of them earlier", async () => {
     const { shop, world, advance, first } = under.github;
     for (const sha of [commit, first]) shop.hideCommit(sha);
     const octokit = under.github.octokit();
@@ -71,7 +71,7 @@ describe("statuses that cannot be written", () => {
     expect(outcome).toMatchObject({ kind: "retry", notBeforeMs: world.now() + limits.queryUnknownCommitMs });
   });
 
-  test("one 404 for an older commit does not cost it its status", async () => {
+  test("an older commit still gets its status after one 404", async () => {
     const { first } = under.github;
     const octokit = under.github.octokit();
     let refusals = 1;
@@ -86,7 +86,7 @@ describe("statuses that cannot be written", () => {
     expect([refusals, shown(first)]).toEqual([-1, [expect.stringMatching(/^success Deployed with/)]]);
   });
 
-  test("a pull request's head that is gone holds up nothing else", async () => {
+  test("a pull request's head that is gone blocks nothing else", async () => {
     const [pullRequest] = createSampleMessage("GitRepoReady").pullRequests;
     const pullRequests = [
       { ...pullRequest!, headSha: "2".repeat(40) },
@@ -111,7 +111,7 @@ describe("statuses that cannot be written", () => {
     expect(shown(first)).toEqual([`success Deployed with ${commit.slice(0, 7)} to 40/40 clusters`]);
   });
 
-  test("a repository that is not there is found out by one request, however many commits are to be written", async () => {
+  test("a missing repository is detected with one request, however many commits are to be written", async () => {
     const commitResults = Array.from(
       { length: 50 },
       (_, index) => ({ commit: `${index}`.padStart(40, "a"), result: "deployed" }) as const,
@@ -138,7 +138,7 @@ describe("statuses that cannot be written", () => {
     expect(outcome).toMatchObject({ kind: "park", code: "NotFound" });
   });
 
-  test("a missing permission parks, and names it", async () => {
+  test("a missing permission parks the message, and is named", async () => {
     const { id } = under.github.world.install("acme/shop", { metadata: "read", contents: "read" });
     const octokit = under.github.octokit(under.github.world.installations.createToken(id).token);
     const io = under.io({ github: async () => octokit });
@@ -150,7 +150,7 @@ describe("statuses that cannot be written", () => {
     });
   });
 
-  test("a list that was cut off is not taken for an empty one", async () => {
+  test("a truncated list is not mistaken for an empty one", async () => {
     nock(under.github.url)
       .get(/status/)
       .query(true)

@@ -50,7 +50,7 @@ test("a status links to targetUrl; inserted values are percent-encoded", async (
   expect(urls()).toEqual([`https://x.example/shop?commit=${commit}&target=a%26b%2Fc`]);
 });
 
-test("an emoji, which GitHub refuses in a description, keeps no status from being shown", async () => {
+test("an emoji, which GitHub rejects in a description, does not prevent the status", async () => {
   const failure = { kind: "job", message: "🚨 set image.tag", clusters: [] } as const;
   const outcomes = [
     await applyWith({}, { message: messageOf("GitRepoFailed", { rollout: { failure } }) }),
@@ -79,7 +79,7 @@ test("a status is not posted again only because its pull request has become know
   expect(urls()).toEqual([`https://github.com/acme/shop/commit/${commit}`]);
 });
 
-test("the same status with the same targetUrl is not posted again after a restart or a lost answer; with another one it is", async () => {
+test("the same status with the same targetUrl is not posted again after a restart or a lost response; with another one it is", async () => {
   await apply("https://x.example/{{commit}}");
   under.restart();
   await apply("https://x.example/{{commit}}", { verify: true });

@@ -58,7 +58,7 @@ describe("which commits a message writes to", () => {
     expect(overOf({})).toBe("anything");
   });
 
-  test("GitRepos that a rollout did not change make no pending, unless it is not applied for over 30 s", () => {
+  test("GitRepos that a rollout did not change get no pending status, unless it is not applied for over 30 s", () => {
     const unchanged = (applied: boolean, ageMs: number) =>
       listStatusWrites(
         createSampleMessage("GitRepoDeploying", {
@@ -72,7 +72,7 @@ describe("which commits a message writes to", () => {
     expect(unchanged(true, 10 * pendingAfterMs)).toEqual([]);
   });
 
-  test("each replaced commit gets its result; no own failure or deployment is taken back by it", () => {
+  test("each replaced commit gets its result, which never overwrites its own failure or success", () => {
     const commitResults = (
       [
         "waiting",
@@ -102,14 +102,14 @@ describe("which commits a message writes to", () => {
     ]);
   });
 
-  test("a GitRepo that is gone writes its results alone", () => {
+  test("a deleted GitRepo writes only its results", () => {
     const commitResults = [{ commit: "1", result: "removed" }] as const;
     expect(listStatusWrites(createSampleMessage("GitRepoRemoved", { commitResults }), withHeads).map((it) => it.sha)).toEqual([
       "1",
     ]);
   });
 
-  test("one write a commit, the most important first: a fast-forwarded pull request's head is the commit itself", () => {
+  test("one write per commit, the most important first: a fast-forwarded pull request's head is the commit itself", () => {
     const pullRequests = createSampleMessage("GitRepoReady").pullRequests.map((it) => ({ ...it, headSha: commit }));
     expect(listStatusWrites(createSampleMessage("GitRepoReady", { pullRequests }), withHeads)).toHaveLength(1);
   });
@@ -130,7 +130,7 @@ describe("the context", () => {
     expect(of({ name: "eu", target: "prod" })).toBe("eu/fleet/fleet-default/shop (prod)");
   });
 
-  test("a longer one is cut to 255 and ends with a hash, so that two never meet", () => {
+  test("a longer one is truncated to 255 and ends with a hash, so that two never collide", () => {
     const one = of({ gitRepo: "a".repeat(250), target: "one" });
     expect(one).toHaveLength(limits.statusContextMax);
     expect(one).not.toBe(of({ gitRepo: "a".repeat(250), target: "two" }));
@@ -138,7 +138,7 @@ describe("the context", () => {
   });
 });
 
-describe("whatever a message is about", () => {
+describe("for any message", () => {
   const sha = fc.constantFrom("a", "b", "c", "d", "e").map((it) => it.repeat(40));
   const result = fc.record({
     commit: sha,
@@ -185,7 +185,7 @@ describe("whatever a message is about", () => {
     return new Map(all);
   }
 
-  test("a head that was replaced as a commit says what became of its pull request, whatever it showed: it may have been rolled back before", () => {
+  test("a head that was replaced as a commit gets its pull request's outcome over any status, because it may have been rolled back before", () => {
     const pullRequests = [{ number: 1, mergeCommit: "m", headSha: "1", title: "", url: "" }];
     const [, head] = listStatusWrites(
       createSampleMessage("GitRepoReady", { pullRequests, commitResults: [{ commit: "1", result: "deployed" }] }),
@@ -194,7 +194,7 @@ describe("whatever a message is about", () => {
     expect(head).toMatchObject({ sha: "1", state: "success", overwrites: "anything" });
   });
 
-  test("each commit that has a part in it gets one status, that of its most important part, and no other commit any", () => {
+  test("each commit with a role in the message gets one status, for its most important role, and other commits get none", () => {
     fc.assert(
       fc.property(messages, fc.boolean(), (message, pullRequestHeads) => {
         const writes = listStatusWrites(message, { type: "commitStatus", pullRequestHeads });

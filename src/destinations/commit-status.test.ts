@@ -39,7 +39,7 @@ const posts = () => under.github.world.requests.filter((it) => it.method === "PO
 const gets = () => under.github.world.requests.filter((it) => it.method === "GET").length;
 
 describe("a status on the deployed commit", () => {
-  test("pending, then success, in the GitRepo's context; a fresh commit is not asked for", async () => {
+  test("pending, then success, in the GitRepo's context; a new commit's status is not read first", async () => {
     expect(await apply(message("GitRepoDeploying"))).toEqual({ kind: "delivered" });
     expect(gets()).toBe(0);
     expect(await apply(message("GitRepoReady", { relation: "same" }))).toEqual({ kind: "delivered" });
@@ -49,7 +49,7 @@ describe("a status on the deployed commit", () => {
     ]);
   });
 
-  test("what was written to another server under the host's name is not taken for written here", async () => {
+  test("a write to another server with the same host name does not count for this one", async () => {
     const token = { namespace: "team-a", name: "git", key: "token" };
     const account = { apiUrl: "https://git.example.com:8443/api/v3", credentials: { kind: "token", token } } as const;
     const elsewhere = attemptOf(config, message("GitRepoReady"), { rule: sampleRule("commitStatus", { account }) });
@@ -72,7 +72,7 @@ describe("a status on the deployed commit", () => {
     expect(posts()).toBe(1);
   });
 
-  test("it is found behind a hundred statuses of others, whatever the case of its context", async () => {
+  test("it is found behind a hundred other statuses, whatever the case of its context", async () => {
     const { shop } = under.github;
     const writer = { account: under.github.world.account("ci"), appId: null };
     for (let index = 0; index < 150; index += 1) shop.postStatus(commit, { state: "success", context: `ci/${index}` }, writer);
@@ -102,7 +102,7 @@ describe("a status on the deployed commit", () => {
   });
 });
 
-describe("after an answer that was lost", () => {
+describe("after a lost response", () => {
   test("GitHub shows the status once", async () => {
     under.github.world.fault({ kind: "resetAfter", times: 1, match: { method: "POST" } });
     const outcome = await apply(message("GitRepoReady"));
@@ -112,7 +112,7 @@ describe("after an answer that was lost", () => {
     expect(shown(commit)).toEqual(["success Deployed to 40/40 clusters"]);
   });
 
-  test("the slot's cached state is forgotten", async () => {
+  test("the slot's cached state is dropped", async () => {
     await apply(message("GitRepoDeploying"));
     under.github.world.fault({ kind: "resetAfter", times: 1, match: { method: "POST" } });
     await apply(message("GitRepoReady", { relation: "same" }));
@@ -129,7 +129,7 @@ describe("after an answer that was lost", () => {
     expect(shown(commit)).toHaveLength(1);
   });
 
-  test("of several writes those that are done are skipped", async () => {
+  test("of several writes, the finished ones are skipped", async () => {
     const commitResults = [{ commit: under.github.first, result: "deployed" }] as const;
     under.github.world.fault({
       kind: "serverError",
@@ -143,7 +143,7 @@ describe("after an answer that was lost", () => {
     expect([shown(commit), shown(under.github.first)].map((it) => it.length)).toEqual([1, 1]);
   });
 
-  test("a read that fails is tried again without asking", async () => {
+  test("a failed read is retried without verification", async () => {
     under.github.world.fault({ kind: "serverError", status: 503, times: 1 });
     expect(await apply(message("GitRepoReady", { relation: "same" }))).toMatchObject({ kind: "retry", notBeforeMs: 0 });
   });
@@ -163,12 +163,12 @@ describe("commits that were replaced", () => {
     ]);
   });
 
-  test("one that showed nothing does not begin to wait", async () => {
+  test("one without a status does not get a pending status", async () => {
     await apply(message("GitRepoDeploying", { commitResults: replaced("waiting") }));
     expect(shown(under.github.first)).toEqual([]);
   });
 
-  test("its own failure is final, also if its answer was lost and the process died", async () => {
+  test("its own failure is final, even if the response was lost and the process died", async () => {
     await apply(onFirst("GitRepoFailed"));
     under.restart();
     await apply(message("GitRepoDeploying", { commitResults: replaced("waiting") }));
@@ -196,12 +196,12 @@ describe("a rollback", () => {
     expect(shown(under.github.first)).toEqual(["success No changes; 40/40 clusters ready"]);
   });
 
-  test("gives the older commit the success that it had not", async () => {
+  test("gives the older commit a success if it had none", async () => {
     await apply(back());
     expect(shown(under.github.first)).toEqual(["success Deployed to 40/40 clusters"]);
   });
 
-  test("while it is on its way a commit that was deployed before is not pending again, also after a restart", async () => {
+  test("while it is in progress, a commit that was deployed before does not become pending again, even after a restart", async () => {
     const older = { commit: under.github.first, rolledBackFrom: commit, relation: "behind", epoch: 1 } as const;
     await apply(message("GitRepoReady", { commit: under.github.first, relation: "first" }));
     under.restart();
@@ -209,7 +209,7 @@ describe("a rollback", () => {
     expect(shown(under.github.first)).toEqual(["success Deployed to 40/40 clusters"]);
   });
 
-  test("to a commit that runs, from one that GitHub has no longer, is reported with a remark", async () => {
+  test("to a running commit, from one that GitHub no longer has, is reported with a note", async () => {
     const gone = "1".repeat(40);
     const outcome = await apply(message("GitRepoRolledBack", { commit: gone, rolledBackTo: under.github.first, createdMs: 0 }));
     expect(outcome).toMatchObject({

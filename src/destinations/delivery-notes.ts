@@ -1,7 +1,7 @@
-/** The number of remarks that are shown for one message. The rest are counted. */
+/** The number of notes that are shown for one message. The rest are counted. */
 const shownMax = 3;
 
-/** The `remark` for a message that was delivered, but not to all of its places. Absent if `notes` is empty. */
+/** The note for a message that was delivered, but not to all its commits or pull requests. Absent if `notes` is empty. */
 export function joinDeliveryNotes(notes: readonly string[]): { readonly remark?: string } {
   if (notes.length === 0) return {};
   const more = notes.length > shownMax ? [`and ${notes.length - shownMax} more`] : [];

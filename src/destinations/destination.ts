@@ -15,24 +15,26 @@ export interface DestinationIo<Hosted extends HostedRepository = HostedRepositor
   readonly host: GitHost<Hosted>;
   /** The only HTTP client for webhooks (http/client). Never follows redirects, and limits the size of the response. */
   http(request: HttpRequest, signal: AbortSignal): Promise<HttpResponse>;
-  /** Reads a Secret by GET on each use; throws `SecretMissingError`. Returns `maskedSecret` in commands that send nothing. */
+  /** Reads a Secret with a GET on each use; throws `SecretMissingError`. Returns `maskedSecret` in commands that send nothing. */
   readSecret(reference: SecretReference, signal: AbortSignal): Promise<string>;
   now(): number;
-  /** Runs `work` alone in the slot (one write at a time), with the memory of the slot's content. */
+  /** Runs `work` with exclusive access to the slot (one write at a time), and passes it the slot's cached content. */
   withSlot<T>(slot: string, work: (memory: SlotMemory) => Promise<T>): Promise<T>;
-  /** Only `run` has it: other commands write too briefly to notice anything. */
+  /** Only `run` sets this. Other commands do not write for long enough to detect another writer. */
   readonly otherWriters?: OtherWriterDetector;
-  /** `send` has none, because a trial must not enter the record of what ran. */
+  /** `send` has none, because a test message must not be recorded as a rollout. */
   readonly histories?: HistoryStore;
   /** The rows for the pull request from all streams of this Notification × destination. */
   getRows(pullRequest: NamedPullRequest): readonly CommentRow[];
 }
 
-/** This process's memory of a slot: a fingerprint of the last acknowledged content, or null if the host must be asked. */
+/** This process's cache for a slot: a fingerprint of the last acknowledged content, or null if it must be read from the host. */
 export interface SlotMemory {
   get(): string | null;
   set(hash: string | null): void;
-  /** The time until which a write with a lost answer may still arrive, in milliseconds since the epoch; 0 if there is none. */
+  /**
+   * The time until which a write with a lost response may still take effect, in milliseconds since the epoch; 0 if there is none.
+   */
   settledMs(): number;
   settle(ms: number): void;
 }
@@ -45,11 +47,11 @@ export interface Attempt<Config extends DestinationConfig = DestinationConfig> {
   readonly instance: Instance;
   /** null if the GitRepo's `repo` names no repository on a host. */
   readonly repository: Repository | null;
-  /** True if an earlier attempt may have arrived: ask before writing. */
+  /** True if an earlier attempt may have arrived: read before writing. */
   readonly verify: boolean;
   /** See `Send.keepsPending`. */
   readonly keepsPending?: boolean | undefined;
-  /** What a webhook's last delivered message left for follow-ups. */
+  /** The thread that a webhook's last delivered message stored for follow-ups. */
   readonly thread?: WebhookThread | undefined;
   /** See `Send`. */
   readonly pendingCommits?: readonly string[] | undefined;

@@ -27,12 +27,12 @@ const remedies: Readonly<Record<number, string>> = {
   404: " Install its CustomResourceDefinition from Signalman's chart or manifests.",
 };
 
-/** A refusal is retried and not parked, because nothing tells Signalman when a right or a CRD has come. */
+/** A rejected write is retried and not parked, because Signalman is not notified when a permission or a CRD is added. */
 function toOutcome({ isNamespaceGone, status, message }: KubernetesError, location: HistoryIdentity): SendOutcome {
   if (isNamespaceGone) return { kind: "delivered", remark: "the namespace was deleted, including its RolloutHistories" };
   const cause = status === 404 ? "this cluster has no rollouthistories.signalman.dev" : message.replace(/\.$/, "");
   const reason = `RolloutHistory ${location.namespace}/${toHistoryName(location)} cannot be written: ${cause}.${remedies[status] ?? ""}`;
-  // A quota or an admission webhook may refuse in one namespace only, and must not slow the others.
+  // A quota or an admission webhook may reject writes in one namespace only, and must not slow down the others.
   const isRejected = status >= 400 && status < 500 && status !== 429;
   return { kind: "retry", reason, notBeforeMs: 0, endpointUntilMs: 0, ...(isRejected && { endpoint: "answered" }) };
 }

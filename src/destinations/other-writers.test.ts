@@ -40,7 +40,7 @@ test("if one deploys after the other, the first notices at the next commit", asy
   expect(await early.write("b", "pending")).toBe("a");
 });
 
-test("the statuses of a former process or installation are no evidence", async () => {
+test("the statuses of a previous process or installation are not evidence", async () => {
   const { start } = repository();
   const former = start();
   await former.write("a", "pending");
@@ -58,7 +58,7 @@ test("neither are those of a shard that had the GitRepo meanwhile", async () => 
   expect(await home.write("a", "success")).toBe("");
 });
 
-test("neither is an own write whose answer was lost, or one that closes a replaced commit", async () => {
+test("neither is our own write whose response was lost, or one that closes a replaced commit", async () => {
   const { write } = repository().start();
   await write("a", "pending");
   await expect(write("a", "pending", { isAnswerLost: true })).rejects.toThrow("lost");

@@ -1,11 +1,16 @@
 import { evictOldest } from "../core/git/evict-oldest.ts";
 import type { HostStatuses } from "../ports/git-host.ts";
 
-/** The pause between two reads of one kind in one repository. The cause is a setting, so there is no hurry. */
+/**
+ * The interval between two reads of one kind in one repository. A second writer is a configuration error, so detection is not
+ * urgent.
+ */
 export const readBackIntervalMs = 3_600_000;
-/** So many commits of a repository are read without that pause, because a new installation's owner is still watching. */
+/**
+ * This many commits of a repository are read without that interval, because the owner of a new installation is still watching.
+ */
 const eagerReadsMax = 3;
-/** Contexts and repositories that are remembered, at some 300 bytes each. */
+/** The maximum number of cached contexts and repositories, at about 300 bytes each. */
 const cachedMax = 2_000;
 
 /** A commit status that is about to be written. */
@@ -21,17 +26,16 @@ export interface UpcomingWrite {
 }
 
 /**
- * Finds out that something else writes our commit statuses: mostly a second installation of the same name.
- *
+ * Detects that something else writes our commit statuses, usually a second installation with the same name.
  * The evidence is a status that is newer than the last one that this process wrote in the same context and on the same commit. A
- * former process, shard or installation leaves only older ones. Ids are compared, because two installations often write the same
- * text. The status is read back at two moments: before its outcome, which finds a writer that deploys at the same time, and before
- * the next commit's status, which finds one that deploys later.
+ * previous process, shard or installation leaves only older ones. Ids are compared, because two installations often write the
+ * same text. The status is read back at two points: before its outcome, which finds a writer that deploys at the same time, and
+ * before the next commit's status, which finds one that deploys later.
  */
 export class OtherWriterDetector {
   /** By repository and context. Absent while the result of a write is not known. */
   readonly #lastWritten = new Map<string, { readonly sha: string; readonly id: number }>();
-  /** The last read, and the number of reads so far, by moment and repository. */
+  /** The last read, and the number of reads so far, by kind of read and repository. */
   readonly #reads = new Map<string, { readonly sha: string; readonly ms: number; readonly count: number }>();
 
   /** Runs `write`, which returns the status's id. Returns the commit on which another writer's status was found, or "". */

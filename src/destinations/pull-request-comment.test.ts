@@ -117,7 +117,7 @@ describe("one comment for each pull request, edited in place", () => {
     expect(writes()).toEqual(["POST", "PATCH"]);
   });
 
-  test("another account writes one of its own: the former one belongs to its author", async () => {
+  test("another account writes its own comment, because the previous one belongs to its author", async () => {
     const [pullRequest] = await merged(1);
     await apply({ pullRequests: [pullRequest!] });
     under.github.world.addToken("bob-token", "bob");
@@ -142,7 +142,7 @@ describe("one comment for each pull request, edited in place", () => {
     expect(writes()).toEqual(["POST", "PATCH"]);
   });
 
-  test("a marker that somebody else planted, or that stands further down in ours, is not our comment", async () => {
+  test("a marker that somebody else planted, or that appears further down in ours, does not identify our comment", async () => {
     const [pullRequest] = await merged(1);
     const { shop, world } = under.github;
     shop.createComment(pullRequest!.number, `${marker()}\nours, he says`, { account: world.account("mallory"), appId: null });
@@ -179,14 +179,14 @@ describe("one comment for each pull request, edited in place", () => {
     expect(writes()).toEqual(["POST", "PATCH"]);
   });
 
-  test("without pull requests nothing is asked", async () => {
+  test("without pull requests, no request is made", async () => {
     expect(await apply({ pullRequests: [] })).toEqual({ kind: "delivered" });
     expect(under.github.world.requests).toEqual([]);
   });
 });
 
 describe("what goes wrong", () => {
-  test("a POST whose answer was lost makes no second comment", async () => {
+  test("a POST whose response was lost creates no second comment", async () => {
     const pullRequests = await merged(1);
     under.github.world.fault({ kind: "resetAfter", times: 1, match: { method: "POST" } });
     const settledMs = under.github.world.now() + limits.unknownOutcomeMs;
@@ -196,7 +196,7 @@ describe("what goes wrong", () => {
     expect(comments(pullRequests[0]!.number)).toHaveLength(1);
   });
 
-  test.each(["locked", "gone"] as const)("a conversation that is %s is remarked, and the others go on", async (state) => {
+  test.each(["locked", "gone"] as const)("a conversation that is %s adds a note, and the others continue", async (state) => {
     const pullRequests = await merged(3);
     under.github.shop.setConversation(pullRequests[1]!.number, state);
     const outcome = await apply({ pullRequests });
@@ -207,7 +207,7 @@ describe("what goes wrong", () => {
     expect(pullRequests.map((it) => comments(it.number).length)).toEqual([1, 0, 1]);
   });
 
-  test("a pull request that is not there is remarked too", async () => {
+  test("a missing pull request adds a note too", async () => {
     const [pullRequest] = await merged(1);
     const outcome = await apply({ pullRequests: [{ ...pullRequest!, number: 99 }] });
     expect(outcome).toMatchObject({ kind: "delivered", remark: expect.stringContaining("#99") as string });
@@ -219,7 +219,7 @@ describe("what goes wrong", () => {
     expect(await apply({ pullRequests })).toMatchObject({ kind: "park", code: "NotFound" });
   });
 
-  test("a list that was cut off is not taken for an empty one", async () => {
+  test("a truncated list is not mistaken for an empty one", async () => {
     const pullRequests = await merged(1);
     nock(under.github.url)
       .get(/comments/)
@@ -229,7 +229,7 @@ describe("what goes wrong", () => {
     expect(under.github.world.requests).toEqual([]);
   });
 
-  test("a rate limit in the middle: the rest later, and nothing twice", async () => {
+  test("after a rate limit in the middle, the rest is written later, and nothing twice", async () => {
     const pullRequests = await merged(2);
     under.github.world.fault({ kind: "secondaryLimit", times: 1, match: { method: "POST", path: /\/issues\/2\// } });
     expect(await apply({ pullRequests })).toMatchObject({
@@ -240,7 +240,7 @@ describe("what goes wrong", () => {
     expect(pullRequests.map((it) => comments(it.number).length)).toEqual([1, 1]);
   });
 
-  test("a limit on an edit forgets nothing: the next try looks for no comment", async () => {
+  test("a rate limit on an edit keeps the cache: the next attempt does not search for the comment", async () => {
     const pullRequests = await merged(1);
     await apply({ pullRequests });
     rows = [row({ ready: 2 })];
@@ -251,7 +251,7 @@ describe("what goes wrong", () => {
     expect(asked).toEqual(["GET", "POST", "PATCH", "PATCH"]);
   });
 
-  test("a look for a deleted comment that fails has written nothing", async () => {
+  test("a failed search for a deleted comment does not count as a write", async () => {
     const pullRequests = await merged(1);
     await apply({ pullRequests });
     under.github.shop.issueComments.delete(comments(pullRequests[0]!.number)[0]!.id);
@@ -260,7 +260,7 @@ describe("what goes wrong", () => {
     expect(await apply({ pullRequests })).toMatchObject({ kind: "retry" });
   });
 
-  test("not installed, or not on GitHub: an outcome parks though no pull request could be asked for", async () => {
+  test("not installed, or not on GitHub: an outcome is parked although no pull request could be queried", async () => {
     const attempt = attemptOf(
       { type: "pullRequestComment", body: "" },
       createSampleMessage("GitRepoReady", { pullRequests: [] }),
@@ -271,7 +271,7 @@ describe("what goes wrong", () => {
     expect(await commentDestination.apply(nowhere, io, neverAborted)).toMatchObject({ kind: "park", code: "NotOnGitHub" });
   });
 
-  test("a missing permission is no locked conversation: it parks, and says which", async () => {
+  test("a missing permission is not treated as a locked conversation: it parks the message, and is named", async () => {
     const pullRequests = await merged(1);
     const { world } = under.github;
     const { id } = world.install("acme/shop", { metadata: "read", pull_requests: "read" });

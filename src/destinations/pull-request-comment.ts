@@ -37,15 +37,16 @@ import { getWriterKey } from "./writer-key.ts";
 import type { HostFailure, HostComments, CommentWrite, OwnComment } from "../ports/git-host.ts";
 
 /**
- * One comment on each pull request that a rollout adds or removes. It is created at an outcome or after a long wait, and then edited in place, which
- * sends no notification. It is found by author and marker over all pages. Its rows come from the streams, never from the host.
- * A failure that an edit brings can be announced in a further comment (reported-failures.ts), which is edited when it ends.
+ * One comment on each pull request that a rollout adds or removes. It is created at an outcome or after a long wait, and then
+ * edited in place, which sends no notification. It is found by author and marker across all pages. Its rows come from the
+ * streams, never from the host. A failure that an edit adds can be announced in an extra comment (reported-failures.ts), which is
+ * edited when the failure is resolved.
  */
 export const commentDestination: Destination<PullRequestCommentConfig> = {
   async apply(attempt, io, signal): Promise<SendOutcome> {
     const { repository, message } = attempt;
-    // An outcome goes on even without pull requests. The list is also empty if we have no access to the host, and that must show as
-    // an error.
+    // An outcome is processed even without pull requests. The list is also empty if we have no access to the host, and that must
+    // show as an error.
     const pullRequests = listAffectedPullRequests(message);
     if (pullRequests.length === 0 && !outcomeEvents.has(message.event)) return { kind: "delivered" };
     if (repository === null) return createNotOnHostOutcome(message.gitRepo.repo);
@@ -57,18 +58,18 @@ export const commentDestination: Destination<PullRequestCommentConfig> = {
         const context = { comments: hosted.comments, repository, pullRequest, attempt };
         let result = await writeComment(context, io);
         if (result.kind === "park" && result.code === "NotFound") {
-          // The repository may be gone. If it is there, only a second 404 shows that the conversation is gone for good.
+          // The repository may be gone. If it exists, only a second 404 proves that the conversation is permanently gone.
           await hosted.check();
           result = await writeComment(context, io);
         }
         const { isClosed = false, ...outcome } = result;
         if (outcome.kind === "delivered") continue;
         if (isWaitOutcome(outcome)) {
-          // The hourly budget may still have room for the other pull requests, whose comments need no write.
+          // The other pull requests may still fit the hourly budget, or their comments may need no write.
           waiting = outcome;
           continue;
         }
-        // A locked or deleted conversation will not recover, so skip it. Any other error ends the try.
+        // A locked or deleted conversation will not recover, so skip it. Any other error ends the attempt.
         if (!isClosed) return outcome;
         notes.push(`cannot comment on ${hosted.git.numberPrefix}${pullRequest.number}: ${outcome.reason}`);
       }
@@ -88,7 +89,7 @@ interface CommentContext {
   readonly attempt: Attempt<PullRequestCommentConfig>;
 }
 
-/** A slot's memory: the comment's id, a hash of what it shows, and the failures that its pull request has heard of. */
+/** A slot's cached value: the comment's id, a hash of its body, and the failures already reported on its pull request. */
 interface CachedComment {
   readonly id: number;
   readonly hash: string;
@@ -133,8 +134,8 @@ interface CommentUpdate {
   readonly body: string;
   readonly memory: SlotMemory;
   /**
-   * `isWrite`: a write has started, so after an error the comment's content may be unknown. `lastKnown`: the memory that is still
-   * true if that write is refused.
+   * `isWrite`: a write has started, so after an error the comment's content may be unknown. `lastKnown`: the cached value that is
+   * still valid if that write is rejected.
    */
   readonly progress: { isWrite: boolean; lastKnown: string | null };
 }
@@ -142,7 +143,7 @@ interface CommentUpdate {
 async function reconcileComment(update: CommentUpdate, io: DestinationIo): Promise<void> {
   const { context, rows, memory, progress } = update;
   const cachedComment = parseCachedComment(memory.get());
-  // An announcement cannot be taken back, so it rests on what the host shows now.
+  // An announcement cannot be undone, so it is based on what the host shows now, and not on the cache.
   const canUseCache = (cached: CachedComment) =>
     !hasUnreportedFailure(rows, cached.reported) && (cached.reported.announcements === 0 || isUpToDate(update, cached));
   if (cachedComment !== null && canUseCache(cachedComment) && (await editComment(update, cachedComment, io))) return;
@@ -160,7 +161,7 @@ async function reconcileComment(update: CommentUpdate, io: DestinationIo): Promi
   cacheComment(memory, { id: await context.comments.create(buildWrite(update, content.body)), ...content });
 }
 
-/** Any other message only edits a comment that is there. A pull request's own bundles can have an outcome before their GitRepo. */
+/** Any other message only edits an existing comment. A pull request's own bundles can have an outcome before their GitRepo. */
 function shouldCreateComment({ attempt: { message, rule }, pullRequest: { impact, state } }: CommentContext): boolean {
   if (impact === "none" && rule.unchanged === "skip") return false;
   return (
@@ -170,7 +171,10 @@ function shouldCreateComment({ attempt: { message, rule }, pullRequest: { impact
   );
 }
 
-/** Comes before the edit, which notes the failure as told. In the other order, a crash between the two would lose it. */
+/**
+ * Runs before the edit, which records the failure as reported. In the other order, a crash between the two would lose the
+ * announcement.
+ */
 async function postAnnouncement(update: CommentUpdate, before: ReportedFailures): Promise<ReportedFailures> {
   const { context, announcementMarker, rows, targets } = update;
   const { comments, pullRequest, attempt } = context;
@@ -188,8 +192,8 @@ async function postAnnouncement(update: CommentUpdate, before: ReportedFailures)
 }
 
 /**
- * Keeps the last announcement true, because it is the last comment that people see. Its first edit comes with the edit of the
- * comment that ends the failure, and before it, so that a retry still finds that edit to be due. A settled conversation is left alone.
+ * Keeps the last announcement accurate, because it is the last comment that people see. It is first edited just before the
+ * comment edit that resolves the failure, so that a retry still finds that edit pending. A settled conversation is left alone.
  */
 async function refreshAnnouncement(
   update: CommentUpdate,
@@ -206,7 +210,7 @@ async function refreshAnnouncement(
   await context.comments.edit(id, buildWrite(update, updated));
 }
 
-/** Whatever becomes of the write, the next try must read the conversation again. */
+/** Whatever the result of the write, the next attempt must read the conversation again. */
 function beginAnnouncementWrite({ memory, progress }: CommentUpdate): void {
   progress.isWrite = true;
   progress.lastKnown = null;
@@ -217,7 +221,7 @@ function isUpToDate(update: CommentUpdate, cached: CachedComment): boolean {
   return cached.hash === hashBody(buildContent(update, cached.reported).body);
 }
 
-/** False if the comment is not there any more. */
+/** False if the comment no longer exists. */
 async function editComment(update: CommentUpdate, cached: CachedComment, io: DestinationIo): Promise<boolean> {
   const { context, memory, progress } = update;
   const content = buildContent(update, cached.reported);
@@ -239,7 +243,7 @@ async function editComment(update: CommentUpdate, cached: CachedComment, io: Des
   }
 }
 
-/** The comment as the host will keep it, and what its pull request has heard of then. */
+/** The comment as the host will store it, and the failures that are reported once it is written. */
 function buildContent(
   { context, rows, body }: CommentUpdate,
   before: ReportedFailures,
@@ -248,7 +252,7 @@ function buildContent(
   return { body: context.comments.sanitizeBody(embedReportedFailures(body, reported)), told: reported };
 }
 
-/** Remembers the written comment. A truncated answer has no id: the write succeeded, but the comment must be found again. */
+/** A truncated response has no id: the write succeeded, but the comment must be found again. */
 function cacheComment(
   memory: SlotMemory,
   { id, body, told: reported }: { id: number | null; body: string; told: ReportedFailures },
@@ -256,7 +260,7 @@ function cacheComment(
   memory.set(typeof id === "number" ? JSON.stringify({ id, hash: hashBody(body), reported } satisfies CachedComment) : null);
 }
 
-/** The stamp is not part of any comparison, so that it causes no write. */
+/** The fingerprint is not part of any comparison, so that it causes no write. */
 function buildWrite({ context: { pullRequest, attempt }, fingerprint }: CommentUpdate, body: string): CommentWrite {
   const priority = attempt.message.isUnchanged === true ? "unchangedRows" : "outcome";
   return { pullRequest: pullRequest.number, body: appendFingerprint(body, fingerprint), priority };
@@ -288,7 +292,7 @@ async function readConversation(update: CommentUpdate): Promise<Conversation> {
   return { found: comment === undefined ? null : { id: comment.id, hash: hashBody(comment.body) }, told: reported, announcement };
 }
 
-/** A host may change the line ends of a body, and the space at its end. */
+/** A host may change the line endings and the trailing whitespace of a body. */
 function hashBody(body: string): string {
   return hash("sha256", body.replaceAll("\r\n", "\n").trimEnd(), "base64url");
 }

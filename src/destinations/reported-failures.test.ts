@@ -7,7 +7,7 @@ const runs = (target: string, commit: string, updatedMs: number) => sampleRow({ 
 const fails = (...row: Parameters<typeof runs>): CommentRow => ({ ...runs(...row), state: "failed", needsAnnouncement: true });
 const back = (...row: Parameters<typeof runs>): CommentRow => ({ ...fails(...row), state: "rolledBack" });
 
-/** Whether each version of a comment is news. All that a version knows of the one before is its text. */
+/** Whether each version of a comment has an unreported failure. Each version gets only the text of the previous one. */
 function newsIn(...versions: (readonly CommentRow[])[]): string {
   let body = "";
   const marks = versions.map((rows) => {
@@ -31,7 +31,7 @@ test.each([
   expect(newsIn(...versions)).toBe(news);
 });
 
-test("a comment without an alarming row has no hidden line, and one further down is not read", () => {
+test("a comment that needs no announcement has no hidden line, and one further down is not read", () => {
   const told = addReportedFailures([fails("a", "b", 1)], parseReportedFailures(""));
   expect(embedReportedFailures("marker\ntext", addReportedFailures([runs("a", "b", 1)], parseReportedFailures("")))).toBe(
     "marker\ntext",

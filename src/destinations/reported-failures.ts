@@ -2,26 +2,31 @@ import { hash } from "node:crypto";
 import type { CommentRow } from "../core/message/comment/comment-row.ts";
 
 /**
- * The failures that a pull request has heard of. This is a hidden line in its comment and in each announcement, and not a part of a
- * stream: all streams share it, it is written together with the news, and it lasts as long as the conversation.
+ * The failures already reported on a pull request. They are stored as a hidden line in its comment and in each announcement, and
+ * not in a stream: all streams share the line, it is written together with the update, and it lasts as long as the conversation.
  */
 export interface ReportedFailures {
   /** How many announcements were written. */
   readonly announcements: number;
-  /** Hashes of the state and commit of each alarming row so far. A workload that fails again and again is announced once. */
+  /**
+   * Hashes of the state and commit of each row that has needed an announcement. A workload that fails repeatedly is announced
+   * once.
+   */
   readonly failures: readonly string[];
-  /** Hashes of the rows that have not recovered since. Meanwhile, further clusters, GitRepos and commits are the same failure. */
+  /**
+   * Hashes of the rows that have not recovered since. Until they do, further clusters, GitRepos and commits count as the same
+   * failure.
+   */
   readonly openRows: readonly string[];
-  /** When the first of `openRows` failed. A comment can go back to a row's success from before that, which is no recovery. */
+  /** When the first of `openRows` failed. A comment can go back to a row's success from before that, which is not a recovery. */
   readonly sinceMs: number;
 }
 
 export const noReportedFailures: ReportedFailures = { announcements: 0, failures: [], openRows: [], sinceMs: 0 };
 
-/** The length of each list. Both fit into the space between `limits.commentBodyMax` and the hosts' limits. */
+/** The maximum length of each list. Both fit into the space between `limits.commentBodyMax` and the hosts' limits. */
 const keysMax = 50;
 
-/** True if the rows show a failure that the pull request has not heard of. */
 export function hasUnreportedFailure(rows: readonly CommentRow[], reported: ReportedFailures): boolean {
   return (
     listOpenRowKeys(rows, reported).length === 0 &&
@@ -29,7 +34,7 @@ export function hasUnreportedFailure(rows: readonly CommentRow[], reported: Repo
   );
 }
 
-/** What the pull request has heard of once it shows these rows. */
+/** The failures that are reported once the comment shows these rows. */
 export function addReportedFailures(rows: readonly CommentRow[], reported: ReportedFailures): ReportedFailures {
   const alarming = rows.filter((row) => row.needsAnnouncement);
   const open = listOpenRowKeys(rows, reported);
@@ -43,14 +48,14 @@ export function addReportedFailures(rows: readonly CommentRow[], reported: Repor
   };
 }
 
-/** Puts the line below the body's marker, where no template and no untrusted text can stand. */
+/** Inserts the line directly below the body's marker, where no template output or untrusted text can appear. */
 export function embedReportedFailures(body: string, { announcements, failures, openRows, sinceMs }: ReportedFailures): string {
   if (failures.length === 0) return body;
   const fields = `announcements=${announcements} failures=${failures.join()} open=${openRows.join()} since=${sinceMs}`;
   return body.replace("\n", `\n<!-- signalman:told ${fields} -->\n`);
 }
 
-/** Reads the line of `embedReportedFailures`. A host's editor may have changed the line ends. */
+/** Parses the line of `embedReportedFailures`. A host's editor may have changed the line endings. */
 export function parseReportedFailures(body: string): ReportedFailures {
   const line = /^.*\r?\n<!-- signalman:told announcements=(\d{1,6}) failures=([\da-f,]*) open=([\da-f,]*) since=(\d+) -->/.exec(
     body,
@@ -62,7 +67,7 @@ export function parseReportedFailures(body: string): ReportedFailures {
 
 const unresolvedStates: ReadonlySet<CommentRow["state"]> = new Set<CommentRow["state"]>(["failed", "rolledBack", "inProgress"]);
 
-/** True if a row that was alarming is still failed, rolled back or in progress. */
+/** True if a row that needed an announcement is still failed, rolled back or in progress. */
 export function showsOpenFailure(rows: readonly CommentRow[], { openRows }: ReportedFailures): boolean {
   return rows.some((row) => unresolvedStates.has(row.state) && openRows.includes(rowKey(row)));
 }

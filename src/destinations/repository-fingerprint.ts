@@ -25,7 +25,10 @@ export function stripFingerprint(body: string): string {
   return body.replace(fingerprintLine, "");
 }
 
-/** The comments of this name. If there are none: those without a stamp, and those whose GitRepos have all changed to this name. */
+/**
+ * The comments for this repository name. If there are none: those without a fingerprint, and those whose GitRepos have all
+ * changed to this name.
+ */
 export function filterByFingerprint(comments: readonly OwnComment[], fingerprint: RepositoryFingerprint): readonly OwnComment[] {
   const read = ({ body }: OwnComment) => fingerprintLine.exec(body)?.slice(1) ?? [];
   const named = comments.filter((it) => read(it)[0] === fingerprint.name);

@@ -3,8 +3,9 @@ import { limits } from "../core/limits.ts";
 import type { DestinationIo, SlotMemory } from "./destination.ts";
 
 /**
- * Runs `work` alone in a slot, but not while an earlier write with a lost answer may still arrive and overwrite the new write.
- * The pause belongs to the slot and not only to the stream, because several streams share a pull request's comment.
+ * Runs `work` with exclusive access to a slot, but not while an earlier write with a lost response may still arrive and overwrite
+ * the new write. The pause applies to the slot and not only to the stream, because several streams share a pull request's
+ * comment.
  */
 export async function withSettledSlot<Result extends SendOutcome>(
   io: DestinationIo,

@@ -4,7 +4,7 @@ import { maskedSecret } from "../secrets/masked-secret.ts";
 import { UnusableSecretError } from "../secrets/unusable-secret-error.ts";
 import type { ValidatingSecretReader } from "../secrets/secret-reader.ts";
 
-/** Builds the authentication headers. @throws UnusableSecretError, and the errors of `io.secret`. */
+/** @throws UnusableSecretError, and any error from reading a Secret. */
 export async function buildAuthHeaders(
   auth: WebhookAuth,
   secrets: ValidatingSecretReader,
@@ -31,7 +31,7 @@ async function encodeBasicAuth(
   // RFC 7617: the first colon ends the user name.
   if (user.includes(":")) throw new UnusableSecretError(username, "a colon, which is not allowed in a user name");
   const encoded = Buffer.from(`${user}:${passwordText}`).toString("base64");
-  // An answer can repeat the header, so this form must be masked too.
+  // A response can repeat the header, so the encoded form must be masked too.
   secrets.values.add(encoded);
   return encoded;
 }

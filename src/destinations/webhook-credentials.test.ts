@@ -9,10 +9,10 @@ import { maskedSecret } from "../secrets/masked-secret.ts";
 const at = (key: string): SecretReference => ({ ...token, key });
 const signingSecret = (letter: string) => `whsec_${Buffer.from(letter.repeat(32)).toString("base64")}`;
 
-describe("requests are signed as Standard Webhooks 1.0 says (oracle: the package standardwebhooks)", () => {
+describe("requests are signed according to Standard Webhooks 1.0 (oracle: the package standardwebhooks)", () => {
   const old = signingSecret("o");
   const fresh = signingSecret("n");
-  // The oracle takes timestamps of its own clock's last five minutes.
+  // The oracle accepts only timestamps from the last five minutes of its own clock.
   const ports = { secrets: { old, fresh }, atMs: Date.now() };
 
   test.each([
@@ -28,7 +28,7 @@ describe("requests are signed as Standard Webhooks 1.0 says (oracle: the package
     expect(() => new Webhook(fresh).verify(`${body} `, headers)).toThrow(/No matching signature/);
   });
 
-  test("while the secret is being changed, whoever knows the old or the new one accepts the request", async () => {
+  test("during secret rotation, a receiver with the old or the new secret accepts the request", async () => {
     const { sent } = await send({ signing: { current: at("fresh"), previous: at("old") } }, ports);
     const { headers, body } = sent[0]!;
     expect(headers["webhook-signature"]?.split(" ")).toHaveLength(2);
@@ -63,14 +63,14 @@ describe("requests are signed as Standard Webhooks 1.0 says (oracle: the package
 describe("a custom header", () => {
   const auth = { kind: "header", name: "X-Api-Key", secret: token } as const;
 
-  test("its value is the Secret's, and it wins over what headers says", async () => {
+  test("its value comes from the Secret, and overrides the configured headers", async () => {
     const { sent } = await send({ auth, headers: { "x-api-key": "mine", "X-Env": "prod" } }, { secrets: { token: "Key a b\n" } });
     expect(sent[0]?.headers).toMatchObject({ "x-api-key": "Key a b", "x-env": "prod" });
     expect(Object.keys(sent[0]?.headers ?? {}).filter((it) => it.toLowerCase() === "x-api-key")).toHaveLength(1);
   });
 
   test.each(["", " hunter2", "a\r\nx-evil: hunter2", "hunter2é", "hunter2\u0000"])(
-    "an invalid header value is refused: %j",
+    "an invalid header value is rejected: %j",
     async (value) => {
       const { outcome, sent } = await send({ auth }, { secrets: { token: value } });
       expect(outcome).toMatchObject({ kind: "park", code: "SecretMissing" });
@@ -109,7 +109,7 @@ describe("a URL that is a secret", () => {
   );
 });
 
-test("if Secrets are masked, the mask stands for whatever would be made of them (render, replay)", async () => {
+test("if Secrets are masked, the mask replaces every value derived from them (render, replay)", async () => {
   const masked = { url: maskedSecret, token: maskedSecret, "tls.crt": maskedSecret, "tls.key": maskedSecret };
   const everything = {
     url: "",
@@ -156,7 +156,7 @@ describe("a secret in the body", () => {
     [json, '{"key": "old"}'],
     [form, "key=old"],
     ["text/plain", "{}"],
-  ] as const)("has no place in %s %s", async (contentType, body) => {
+  ] as const)("cannot be added to %s %s", async (contentType, body) => {
     expect(await send({ auth, format: "template", contentType, body }, { secrets })).toEqual({
       sent: [],
       outcome: { kind: "park", code: "TemplateFailed", reason: expect.stringContaining('auth.body cannot add "key"') },

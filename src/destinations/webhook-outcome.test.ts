@@ -7,12 +7,12 @@ function answered(status: number, headers: Record<string, string> = {}) {
   return toWebhookOutcome({ status, headers, body: "@everyone" }, { receiver: "hooks.example.com", now });
 }
 
-describe("what an answer means", () => {
+describe("the outcome of a response", () => {
   test.each([200, 201, 202, 203, 204, 299])("%i is delivered", (status) => {
     expect(answered(status)).toEqual({ kind: "delivered" });
   });
 
-  test("a web page is a refusal with 203, and only with 203", () => {
+  test("a web page is a rejection with 203, and only with 203", () => {
     const page = { "content-type": "text/html; charset=utf-8" };
     const reason = expect.stringMatching(
       /^hooks.example.com returned 203 .* sign-in page: the token is invalid or has expired/,
@@ -21,7 +21,7 @@ describe("what an answer means", () => {
     expect(answered(200, page)).toEqual({ kind: "delivered" });
   });
 
-  test.each([408, 425, 500, 501, 502, 503, 504, 599])("%i is tried again", (status) => {
+  test.each([408, 425, 500, 501, 502, 503, 504, 599])("%i is retried", (status) => {
     const reason = `hooks.example.com returned ${status}`;
     expect(answered(status)).toEqual({ kind: "retry", reason, notBeforeMs: 0, endpointUntilMs: 0 });
   });
@@ -46,7 +46,7 @@ describe("what an answer means", () => {
     [403, { "x-ratelimit-remaining": "0", "x-ratelimit-reset": "soon" }, "", 0],
     [403, { "retry-after": "3", "x-ratelimit-remaining": "4990" }, "", now + 3_000],
     [403, { "x-ratelimit-remaining": "4990" }, '{"message": "You have exceeded a secondary rate limit."}', now + 60_000],
-  ])("%i with %j and %j is a rate limit, and is tried again at its end", (status, headers, body, until) => {
+  ])("%i with %j and %j is a rate limit, and is retried when it ends", (status, headers, body, until) => {
     const outcome = toWebhookOutcome({ status, headers, body }, { receiver: "hooks.example.com", now });
     expect(outcome).toMatchObject({ kind: "retry", notBeforeMs: until, endpointUntilMs: until, isTooFast: true });
   });
@@ -67,7 +67,7 @@ describe("what an answer means", () => {
     [301, "Refused"],
     [302, "Refused"],
     [307, "Refused"],
-  ])("%i cannot heal by trying: parked as %s, with a remedy and nothing of the answer", (status, code) => {
+  ])("%i cannot be fixed by a retry: parked as %s, with a remedy and without the response body", (status, code) => {
     const outcome = answered(status, { location: "https://elsewhere.example/@everyone" });
     expect(outcome).toMatchObject({ kind: "park", code });
     expect(JSON.stringify(outcome)).toMatch(new RegExp(`hooks\\.example\\.com returned ${status}[.:] [A-Z]?[a-z]+`));

@@ -21,9 +21,9 @@ const remedies = {
 };
 
 /**
- * Maps the HTTP status to an outcome (Standard Webhooks 1.0). Only 2xx is delivered. Temporary errors (408, 409, 425, 5xx) and rate
- * limits are retried, not before the time that they name. Any other status parks the message. The answer's body is untrusted, so
- * only `quoted` is shown, which the caller has made safe.
+ * Maps the HTTP status to an outcome (Standard Webhooks 1.0). Only 2xx is delivered. Temporary errors (408, 409, 425, 5xx) and
+ * rate limits are retried, not before the time that they specify. Any other status parks the message. The response body is
+ * untrusted, so only `quoted` is shown, which the caller has sanitized.
  */
 export function toWebhookOutcome(
   response: HttpResponse,
@@ -36,7 +36,7 @@ export function toWebhookOutcome(
     return { kind: "park", code: "Unauthorized", reason };
   }
   if (status >= 200 && status < 300) return { kind: "delivered" };
-  // A conflict concerns only this message: GitLab answers so while another status of the same commit is written.
+  // A conflict affects only this message: GitLab returns it while another status of the same commit is being written.
   if (status === 409) {
     const notBeforeMs = parseRetryAfter(headers["retry-after"], now);
     return { kind: "retry", reason: statusText, notBeforeMs, endpointUntilMs: 0, endpoint: "answered" };
@@ -61,7 +61,7 @@ export function toWebhookOutcome(
   return { kind: "park", code, reason: `${statusText}. ${remedies[code]}` };
 }
 
-/** Azure DevOps answers so, and not with 401. Any other 203 is a success whose body a proxy has changed (RFC 9110). */
+/** Azure DevOps returns this instead of 401. Any other 203 is a success whose body a proxy has changed (RFC 9110). */
 function isSignInPage({ status, headers, body }: HttpResponse): boolean {
   return status === 203 && (/^text\/html\b/i.test(headers["content-type"] ?? "") || /^\s*<(!doctype )?html\b/i.test(body));
 }

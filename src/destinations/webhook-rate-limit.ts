@@ -2,15 +2,15 @@ import { limits } from "../core/limits.ts";
 import type { HttpResponse } from "../http/request.ts";
 import { parseRetryAfter } from "../http/retry-after.ts";
 
-/** GitHub asks for a minute's pause after a secondary limit that names no time. */
+/** GitHub requires a pause of one minute after a secondary rate limit that specifies no time. */
 const defaultPauseMs = 60_000;
 
 /** A greater number of seconds is a Unix time, as from GitHub and GitLab. A smaller one is a duration, as from Mattermost. */
 const durationMaxSeconds = 1_000_000_000;
 
 /**
- * The end of the rate limit that a response reports, in milliseconds since the epoch; 0 if it names no time, and null if it reports
- * no limit. GitHub answers a limit with 403 too.
+ * The end of the rate limit that a response reports, in milliseconds since the epoch; 0 if it specifies no time, and null if it
+ * reports no limit. GitHub also reports rate limits with 403.
  */
 export function parseRateLimitEnd({ status, headers, body }: HttpResponse, now: number): number | null {
   if (status !== 429 && status !== 403) return null;

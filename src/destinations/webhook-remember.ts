@@ -10,10 +10,12 @@ const valueMax = 200;
 
 export type RememberResult =
   | { readonly kind: "remembered"; readonly remembered: RememberedValues }
-  /** `reason` never quotes the answer. */
+  /** `reason` never quotes the response. */
   | { readonly kind: "unusable"; readonly reason: string };
 
-/** Takes the values of `webhook.remember` from the answer to a first request. `secrets`: all that the request used. */
+/**
+ * Extracts the values of `webhook.remember` from the response to a first request. `secrets` are all those that the request used.
+ */
 export function extractRememberedValues(followUp: FollowUp, response: HttpResponse, secrets: Iterable<string>): RememberResult {
   if (response.unreadableReason !== undefined && Object.keys(followUp.remember).length > 0)
     return { kind: "unusable", reason: response.unreadableReason };
@@ -33,7 +35,7 @@ function explainMissingValue({ body, isIncomplete }: HttpResponse): string {
   return body === "" ? "is missing, because the response has no body" : "is not in the response";
 }
 
-/** Why a value cannot be kept; "" if it can. A value is never cut: half an id names another message. */
+/** Why a value cannot be stored; "" if it can. A value is never truncated, because half an id identifies another message. */
 function validateValue(value: unknown, secrets: Iterable<string>): string {
   if (typeof value === "bigint") return Number.isSafeInteger(Number(value)) ? "" : "is a number too large to be read exactly";
   if (typeof value !== "string") return "is not a string or an integer";

@@ -20,14 +20,14 @@ import { evaluateDeliveredWhen, extractRejectionReason } from "./webhook-respons
 import { toWebhookOutcome } from "./webhook-outcome.ts";
 import { readWebhookSecrets } from "./webhook-secrets.ts";
 
-/** One try to deliver a message, in one request or several. */
+/** One attempt to deliver a message, in one request or several. */
 export interface WebhookSendContext {
   readonly attempt: Attempt<WebhookConfig>;
   readonly io: DestinationIo;
   readonly signal: AbortSignal;
 }
 
-/** All in which the requests of one message differ. */
+/** The parts that differ between the requests of one message. */
 export interface RequestParts {
   /** `webhook-id`. */
   readonly id: string;
@@ -39,13 +39,13 @@ export interface RequestParts {
 
 export interface WebhookResult {
   readonly outcome: SendOutcome;
-  /** null if none came. */
+  /** null if no response was received. */
   readonly response: HttpResponse | null;
   /** All secrets used in the request. The response may repeat them. */
   readonly secrets: ReadonlySet<string>;
 }
 
-/** Makes one request, sends it and judges its answer. `render` may throw a FieldError; no Secret is read then. */
+/** Builds one request, sends it and evaluates the response. `render` may throw a `TemplateFieldError`; no Secret is read then. */
 export async function sendWebhookRequest(
   { attempt, io, signal }: WebhookSendContext,
   render: () => RequestParts,
@@ -81,7 +81,7 @@ export async function sendWebhookRequest(
   }
 }
 
-/** @throws FieldError, SecretMissingError or UnusableSecretError; whatever else `io.secret` throws. */
+/** @throws TemplateFieldError, SecretMissingError or UnusableSecretError, and any other error from reading a Secret. */
 async function buildWebhookRequest(
   attempt: Attempt<WebhookConfig>,
   { id, method, path, content }: RequestParts,
@@ -139,7 +139,10 @@ class TemplateFieldError extends Error {
   override readonly name = "TemplateFieldError";
 }
 
-/** Renders the template of `field`. @throws FieldError if that fails. */
+/**
+ * Renders the template of `field`.
+ * @throws TemplateFieldError if that fails.
+ */
 export function renderWebhookField<Result>(field: string, render: () => Result): Result {
   try {
     return render();

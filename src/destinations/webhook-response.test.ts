@@ -14,7 +14,7 @@ const refused = (reason: string, condition = deliveredWhen) => ({
 });
 
 describe("a destination with deliveredWhen", () => {
-  test("accepts only a matching answer, and reports the receiver's reason for any other", async () => {
+  test("accepts only a matching response, and reports the receiver's reason for any other", async () => {
     expect(await outcomeOf({ deliveredWhen }, { answer: answer({ ok: true, ts: 1.5 }) })).toEqual({ kind: "delivered" });
     const no = answer({ ok: false, error: "channel_not_found" });
     expect(await outcomeOf({ deliveredWhen }, { answer: no })).toEqual(refused("channel_not_found"));
@@ -35,22 +35,22 @@ describe("a destination with deliveredWhen", () => {
     expect(await outcomeOf({ deliveredWhen: condition }, { answer: answer(body) })).toEqual(refused(reason, condition));
   });
 
-  test("a plain text answer can match", async () => {
+  test("a plain text response can match", async () => {
     expect(await outcomeOf({ deliveredWhen: 'answer == "ok"' }, { answer: answer("ok") })).toEqual({ kind: "delivered" });
   });
 
-  test("any other status means what it always means", async () => {
+  test("any other status keeps its usual meaning", async () => {
     const busy = answer({ ok: true }, { status: 503 });
     expect(await outcomeOf({ deliveredWhen }, { answer: busy })).toMatchObject({ kind: "retry" });
   });
 
-  test("an answer that broke off says nothing: the receiver may have the message", async () => {
+  test("an incomplete response gives an unknown outcome: the receiver may have the message", async () => {
     const broken = answer('{"ok": tr', { isIncomplete: true });
     expect(await outcomeOf({ deliveredWhen }, { answer: broken })).toMatchObject({ kind: "unknown" });
     expect(await outcomeOf({}, { answer: broken })).toEqual({ kind: "delivered" });
   });
 
-  test("a compressed answer counts by its status, and a remark says what was not checked", async () => {
+  test("a compressed response counts by its status, and a note explains what was not checked", async () => {
     const unreadableReason = "it is in Brotli";
     const remarked = { kind: "delivered", remark: `webhook.deliveredWhen was not checked: ${unreadableReason}` };
     expect(await outcomeOf({ deliveredWhen }, { answer: answer("", { unreadableReason }) })).toEqual(remarked);
@@ -60,7 +60,7 @@ describe("a destination with deliveredWhen", () => {
   });
 
   test.each(["ratelimited", "rate_limited", "request_timeout", "internal_error", "fatal_error", "service_unavailable"])(
-    "Slack's %s is tried again",
+    "Slack's %s is retried",
     async (error) => {
       const outcome = await outcomeOf({ deliveredWhen }, { answer: answer({ ok: false, error }) });
       expect(outcome).toMatchObject({
@@ -82,12 +82,12 @@ describe("a destination with deliveredWhen", () => {
   });
 });
 
-test("outside a trial, nothing of a refusal's body is shown", async () => {
+test("except for a test message, the body of a rejection is not shown", async () => {
   expect(await outcomeOf({}, { answer: answer({ error: "for Signalman alone" }, { status: 400 }) })).toMatchObject({
     reason: "hooks.example.com returned 400. Check which body and headers the receiver expects.",
   });
 });
 
-test("the shortest part of a secret is masked also if it ends with a full stop", () => {
+test("the shortest part of a secret is masked even if it ends with a full stop", () => {
   expect(maskKnownSecrets("bad key ab1cd.", ["ab1cd.ef2gh"])).toBe("bad key ***.");
 });

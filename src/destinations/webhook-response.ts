@@ -8,7 +8,7 @@ import type { HttpResponse } from "../http/request.ts";
 import { toWebhookOutcome } from "./webhook-outcome.ts";
 import { maskKnownSecrets } from "./mask-secrets.ts";
 
-/** The length of a receiver's reason for a refusal, as quoted in a condition: reasons are codes or one sentence. */
+/** The maximum length of a receiver's rejection reason, as quoted in a condition. Reasons are codes or one sentence. */
 const receiverReasonMax = 200;
 
 interface ResponseContext {
@@ -19,7 +19,7 @@ interface ResponseContext {
   readonly now: number;
 }
 
-/** The errors of Slack's API that pass by themselves, each with the HTTP status that means the same. */
+/** The transient errors of Slack's API, each with the equivalent HTTP status. */
 const transientErrors: ReadonlyMap<string, number> = new Map([
   ["ratelimited", 429],
   ["rate_limited", 429],
@@ -30,7 +30,10 @@ const transientErrors: ReadonlyMap<string, number> = new Map([
   ["service_unavailable", 503],
 ]);
 
-/** Checks a 2xx answer against `webhook.deliveredWhen`. Slack's API, for example, refuses with 200 and `{"ok": false}`. */
+/**
+ * Checks a 2xx response against `webhook.deliveredWhen`. Slack's API, for example, rejects a message with 200 and `{"ok":
+ * false}`.
+ */
 export function evaluateDeliveredWhen(
   config: WebhookConfig,
   response: HttpResponse,
@@ -38,7 +41,7 @@ export function evaluateDeliveredWhen(
 ): SendOutcome {
   const { deliveredWhen } = config;
   if (deliveredWhen === "" || response.isAssumed === true) return { kind: "delivered" };
-  // The status says that the receiver has the message. Each retry would post it again, and get the same answer.
+  // The status shows that the receiver has the message. Each retry would post it again, and get the same response.
   if (response.unreadableReason !== undefined)
     return { kind: "delivered", remark: `webhook.deliveredWhen was not checked: ${response.unreadableReason}` };
   const statusText = `${receiver} returned ${response.status}`;
@@ -59,8 +62,8 @@ export function evaluateDeliveredWhen(
 }
 
 /**
- * The reason that comes with a status other than 2xx; "" if there is none. Only `send` shows it, because its user can reach the
- * receiver without Signalman too. Slack's webhooks answer in plain text, and PagerDuty and GitHub give the details in `errors`.
+ * The reason that comes with a status other than 2xx; "" if there is none. Only `send` shows it, because its user can also reach
+ * the receiver without Signalman. Slack's webhooks respond in plain text, and PagerDuty and GitHub give the details in `errors`.
  */
 export function extractRejectionReason({ body, unreadableReason }: HttpResponse, secrets: Iterable<string>): string {
   const answer = parseJsonOrText(body);
@@ -82,8 +85,8 @@ function sanitizeReason(reason: string, secrets: Iterable<string>): string {
 const reasonFields = ["error", "errmsg", "msg", "message", "description"];
 
 /**
- * The receiver's reason; "" if it gives none. No other part of an answer is shown in a condition. Otherwise an author of Notifications
- * could read from servers that only Signalman can reach.
+ * The receiver's reason; "" if it gives none. No other part of a response is shown in a condition. Otherwise an author of
+ * Notifications could read from servers that only Signalman can reach.
  */
 function findReason(answer: unknown): string {
   const fields = toObject(answer);

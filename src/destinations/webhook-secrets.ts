@@ -18,9 +18,8 @@ export interface WebhookSecretValues {
 
 /**
  * Reads and validates all Secrets of a webhook. Of several errors, the first in a fixed order is thrown, so that a condition does
- * not change with the order of the answers.
- *
- * @throws UnusableSecretError, and the errors of `io.secret`.
+ * not depend on the order of the responses.
+ * @throws UnusableSecretError, and any error from reading a Secret.
  */
 export async function readWebhookSecrets(
   { urlSecret, auth, signing, tls }: WebhookSecrets,

@@ -20,10 +20,9 @@ interface SignedParts {
 export type Signer = (signed: SignedParts) => string;
 
 /**
- * Reads the secrets for the `webhook-signature` of Standard Webhooks 1.0: one HMAC-SHA256 signature per secret, separated by a space. A receiver that
- * knows either secret accepts the request.
- *
- * @throws UnusableSecretError, and the errors of `io.secret`.
+ * Reads the secrets for the `webhook-signature` of Standard Webhooks 1.0: one HMAC-SHA256 signature per secret, separated by a
+ * space. A receiver that has either secret accepts the request.
+ * @throws UnusableSecretError, and any error from reading a Secret.
  */
 export async function createWebhookSigner(signing: WebhookSigning, secrets: ValidatingSecretReader): Promise<Signer> {
   const keys: (Buffer | typeof maskedSecret)[] = [];

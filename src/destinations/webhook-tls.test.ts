@@ -61,7 +61,7 @@ describe("a custom CA", () => {
     expect(world.accepted()).toHaveLength(2);
   });
 
-  test("a connection that one destination has made serves no other one that trusts less", async () => {
+  test("a connection opened by one destination is not reused by one that trusts fewer CAs", async () => {
     const { url } = await receiver();
     for (let round = 0; round < 3; round += 1) {
       expect(await sendTo(url, trusting)).toEqual({ kind: "delivered" });
@@ -71,7 +71,7 @@ describe("a custom CA", () => {
 });
 
 describe("a client certificate", () => {
-  test("is shown to a receiver that asks for one", async () => {
+  test("is presented to a receiver that requests one", async () => {
     const { world, url } = await receiver({ ...server, clientCa: authority.certificate });
     expect(await sendTo(url, showing)).toEqual({ kind: "delivered" });
     expect((await sendTo(url, trusting)).kind).not.toBe("delivered");
@@ -87,7 +87,7 @@ describe("a client certificate", () => {
   });
 });
 
-describe("a receiver whose certificate is wrong gets nothing, and the reason says what is wrong with it", () => {
+describe("a receiver with an invalid certificate gets nothing, and the reason names the problem", () => {
   const past = { notBefore: new Date("2020-01-01"), notAfter: new Date("2020-01-02") };
   test.each([
     [

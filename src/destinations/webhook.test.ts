@@ -61,7 +61,7 @@ describe("the request", () => {
     });
   });
 
-  test("a text says its charset", async () => {
+  test("a text body declares its charset", async () => {
     const { sent } = await send({ format: "template", contentType: "text/plain", body: "é {{summary}}" });
     expect(sent[0]?.headers["content-type"]).toBe("text/plain; charset=utf-8");
     expect(sent[0]?.body).toBe("é fleet-default/shop: 4f2a91c deployed to 40/40 clusters");
@@ -107,7 +107,7 @@ describe("the request", () => {
 });
 
 describe("credentials come from Secrets, when they are used", () => {
-  test("a bearer token; the line end of the file that it was made from is not part of it", async () => {
+  test("a bearer token; the trailing newline of its source file is removed", async () => {
     const { sent } = await send({ auth: { kind: "bearer", secret: token } }, { secrets: { token: "t0ken\n" } });
     expect(sent[0]?.headers["authorization"]).toBe("Bearer t0ken");
   });
@@ -145,13 +145,13 @@ describe("credentials come from Secrets, when they are used", () => {
     expect(sent).toEqual([]);
   });
 
-  test("a Secret that cannot be read is tried again, and says nothing of the receiver", async () => {
+  test("a Secret that cannot be read is retried, and does not count against the receiver", async () => {
     const outcome = await outcomeOf({ auth: { kind: "bearer", secret: token } }, { secrets: { token: new Error("403") } });
     expect(outcome).toMatchObject({ kind: "retry", reason: "403", endpoint: "unasked" });
   });
 });
 
-describe("without an answer", () => {
+describe("without a response", () => {
   const failed = (
     code: "TimedOut" | "ConnectFailed" | "ConnectionLost" | "Aborted" | "InvalidRequest",
     mayHaveArrived: boolean,
@@ -200,7 +200,7 @@ describe("over a real connection", () => {
     for (const close of closers.splice(0)) await close();
   });
 
-  test("the receiver gets what was meant", async () => {
+  test("the receiver gets the intended request", async () => {
     const seen: unknown[] = [];
     const server = createServer((request, response) => {
       const chunks: Buffer[] = [];

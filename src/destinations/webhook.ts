@@ -27,10 +27,10 @@ import {
 } from "./webhook-request.ts";
 
 /**
- * A webhook: one request for each message or status, or the follow-ups if the message continues a thread.
- * `webhook-id` and body are the same
- * on every attempt, so the receiver can recognise a repeat after a lost answer. `webhook-timestamp` is the time of the attempt
- * (Standard Webhooks 1.0). `attempt.verify` is ignored, because a receiver cannot be asked which messages it has.
+ * A webhook: one request for each message or status, or the follow-ups if the message continues a thread. `webhook-id` and body
+ * are the same on every attempt, so the receiver can detect a duplicate after a lost response. `webhook-timestamp` is the time of
+ * the attempt (Standard Webhooks 1.0). `attempt.verify` is ignored, because a receiver cannot be queried for the messages that it
+ * has.
  */
 export const webhookDestination: Destination<WebhookConfig> = {
   async apply(attempt, io, signal): Promise<SendOutcome> {
@@ -73,7 +73,7 @@ async function sendInitialRequest(context: WebhookSendContext): Promise<WebhookR
   });
 }
 
-/** A replaced commit may be gone from the host, after a force-push. That must not keep the current commit from its status. */
+/** A replaced commit may be gone from the host after a force-push. That must not block the status of the current commit. */
 const rejectionCodes: ReadonlySet<string> = new Set(["NotFound", "Gone", "Refused"]);
 
 /** Sends one request for each status of the message, until one fails. */
@@ -143,8 +143,8 @@ function isThreadLost(followUp: FollowUp, { response }: WebhookResult): boolean 
 }
 
 /**
- * Delays the stream after an edit that may still be on its way: it had no answer, or a gateway gave up on it (504). If it arrived
- * after the next edit, it would bring back an older state.
+ * Delays the stream after an edit that may still be in flight: it got no response, or a gateway timed out (504). If it arrived
+ * after the next edit, it would restore an older state.
  */
 function delayForLateArrival({ outcome, response }: WebhookResult, now: number): SendOutcome {
   const settledMs = now + limits.lateFollowUpMs;

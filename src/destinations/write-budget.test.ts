@@ -11,7 +11,7 @@ import { deploymentDestination } from "../hosts/github/deployment.ts";
 import { createThrottledFetch } from "../hosts/github/throttled-fetch.ts";
 import { commitStatusDestination } from "./commit-status.ts";
 
-/** A GitHub that takes five writes an hour, so three of them may be pending. */
+/** A GitHub that accepts five writes an hour, so three of them may be pending. */
 async function withFiveWrites() {
   const under = await destinationUnderTest();
   const { github } = under;
@@ -39,7 +39,7 @@ test("a pending status over the write budget waits without a request; outcomes c
   const waiting = { kind: "retry", endpoint: "unasked", endpointUntilMs: 0, notBeforeMs: clock.now() + 60_000 };
   for (let time = 0; time < 3; time += 1) expect(await report("GitRepoDeploying", fourth)).toMatchObject(waiting);
   expect(github.world.requests.length).toBe(requests);
-  // Room for one more: the commit that runs has it, and the one that it replaced waits.
+  // The budget allows one more write: the running commit gets it, and the one that it replaced waits.
   await report("GitRepoReady", third);
   const commitResults = [{ commit: fourth, result: "deployed" as const }];
   expect(await report("GitRepoReady", fifth, { commitResults })).toMatchObject(waiting);
@@ -48,7 +48,7 @@ test("a pending status over the write budget waits without a request; outcomes c
   await under.close();
 });
 
-test("the progress of a deployment does not use up the writes that are kept for its outcome", async () => {
+test("the progress of a deployment does not use up the writes that are reserved for its outcome", async () => {
   const { under, github, clock, io } = await withFiveWrites();
   const report = async (event: Message["event"], ready: number) => {
     const rollout = { startedMs: 0, clusters: { total: 9, ready } };

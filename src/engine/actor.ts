@@ -30,21 +30,21 @@ import type { SecretResults } from "../core/state/secret-checks.ts";
 import { checkSecrets, toUnknownSecretCheck } from "./check-secrets.ts";
 import type { SecretSource } from "../secrets/secret-reader.ts";
 
-/** The edges that an actor needs. `io` has the I/O for destinations, except the rows, which come from the core. */
+/** The I/O adapters that an actor needs. `io` has the I/O for destinations, except the rows, which come from the core. */
 export interface ActorPorts {
   readonly clock: Clock;
   readonly store: DeliveryStore;
   readonly host: RepositoryHost;
   readonly workloads?: Pick<WorkloadReader, "read"> | undefined;
-  /** Only a state that looks ahead needs it. */
+  /** Needed only if the core checks Secrets before a message uses them. */
   readonly secrets?: SecretSource | undefined;
   readonly io: (send: Send) => Omit<DestinationIo, "getRows" | "now">;
-  /** The slot memories that `io` uses. */
+  /** The slot caches that `io` uses. */
   readonly slots: Pick<SlotMemories, "clear">;
   readonly instance: Instance;
   /** Metrics, logs, Kubernetes events; must not throw. */
   readonly note: (effect: Extract<CoreEffect, { kind: "note" | "report" | "warn" }>) => void;
-  /** Aborted when the lease is lost or the process stops: nothing may be carried out after that. */
+  /** Aborted when the Lease is lost or the process stops. No effect may be executed after that. */
   readonly signal: AbortSignal;
 }
 
@@ -100,7 +100,7 @@ export class Actor {
     return withinDeadline({ clock, signal, afterMs }, work);
   }
 
-  /** An abandoned write that still arrives does no harm: it names the version that it replaces. */
+  /** An abandoned write that still arrives is harmless, because it names the version that it replaces. */
   async #writeToStore(write: (signal: AbortSignal) => Promise<SaveResult>): Promise<SaveResult> {
     try {
       return await this.#withDeadline(effectTimeoutMs, ({ signal }) => write(signal));

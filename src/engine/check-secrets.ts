@@ -7,13 +7,16 @@ import { type SecretSource, ValidatingSecretReader } from "../secrets/secret-rea
 import { formatHostError } from "../hosts/shared/request-errors.ts";
 import { readWebhookSecrets } from "../destinations/webhook-secrets.ts";
 
-/** Reads a need's Secrets as a message does, and sends nothing. Throws what the message would fail with. */
+/** Reads the needed Secrets as a message would, but sends nothing. Throws the error that the message would fail with. */
 export async function verifySecrets(need: SecretNeed, source: SecretSource, signal: AbortSignal): Promise<void> {
   const secrets = new ValidatingSecretReader(source, signal);
   await ("account" in need ? readAccount(need.account, secrets) : readWebhookSecrets(need.webhook, secrets));
 }
 
-/** Tries the needs one after the other, and gives each an answer. After `signal` has ended, the rest is unknown. Never rejects. */
+/**
+ * Checks the needs one after the other, and returns a result for each. Once `signal` is aborted, the rest are unknown. Never
+ * rejects.
+ */
 export async function checkSecrets(
   needs: readonly SecretNeed[],
   source: SecretSource,

@@ -13,7 +13,7 @@ import { SlotMemories } from "./slot-memories.ts";
 
 const minuteMs = 60_000;
 
-/** An actor whose ports ignore their signals. They never answer, except for the statuses: a test ends each write of one. */
+/** An actor whose ports ignore their signals. They never respond, except for status writes, which each test completes itself. */
 function deafActor() {
   const clock = new VirtualClock(0);
   const signals: AbortSignal[] = [];
@@ -91,7 +91,7 @@ describe("the slot of an abandoned write", () => {
     expect(writes.map((it) => it.status.state)).toEqual(["failure", "success"]);
   });
 
-  test("does not remember that write if it ends behind a newer one", async () => {
+  test("does not cache that write if it ends after a newer one", async () => {
     const { perform, passTo, writes } = deafActor();
     void perform(send("commitStatus", "GitRepoFailed"));
     await passTo(5 * minuteMs);

@@ -66,8 +66,8 @@ const document: DeliveryDocument = {
   },
 };
 
-describe("Actor: every effect is answered by exactly one input, whatever happens", () => {
-  test("a send is answered with its outcome", async () => {
+describe("Actor: every effect returns exactly one input, whatever happens", () => {
+  test("a send returns its outcome", async () => {
     const answer = await new Actor(ports()).perform({ kind: "send", send }, state());
     expect(answer).toEqual({ kind: "sent", stream: "s", outcome: { kind: "delivered" } });
   });
@@ -158,7 +158,7 @@ describe("Engine", () => {
     return { engine, clock, requests, saves, reports };
   }
 
-  test("observe, decide, act, learn: a failed Job becomes a request, stored before it is sent", async () => {
+  test("the full loop: a failed Job becomes a request, stored before it is sent", async () => {
     const { engine, clock, requests, saves } = await failing();
     expect(requests).toEqual([]);
     clock.moveTo(1_010_000);
@@ -237,7 +237,7 @@ describe("Engine", () => {
     engine.stop();
   });
 
-  test("draining waits for a write that has to be tried again", async () => {
+  test("draining waits for a write that has to be retried", async () => {
     let isDown = false;
     const saved = (): SaveResult => (isDown ? { kind: "failed", reason: "down" } : { kind: "saved" });
     const { engine, clock, requests, saves } = await failing({ saved });

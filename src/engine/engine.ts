@@ -10,8 +10,8 @@ import type { Clock } from "../clock/clock.ts";
 export const shutdownTimeoutMs = 10_000;
 
 /**
- * The loop: takes inputs, lets the core decide, performs the effects, and feeds their results back. The core never awaits.
- * A turn runs as soon as the event loop is free and takes all waiting inputs, so a burst of changes is judged once.
+ * The main loop: takes inputs, lets the core decide, performs the effects, and feeds their results back. The core never awaits. A
+ * step runs as soon as the event loop is free and takes all waiting inputs, so a burst of changes is evaluated once.
  */
 export class Engine {
   readonly #state: CoreState;
@@ -27,7 +27,7 @@ export class Engine {
   #isStopped = false;
   #isDraining = false;
 
-  /** `schedule` runs a turn after the current work has finished; by default when the event loop is free. */
+  /** `schedule` runs a step after the current work has finished; by default when the event loop is free. */
   constructor({
     state,
     clock,
@@ -75,8 +75,8 @@ export class Engine {
   }
 
   /**
-   * Begins the shutdown. Nothing more is sent or asked. Decisions are stored at once, and so are the results of running effects.
-   * `idle` resolves when all is stored, however many retries that takes.
+   * Begins the shutdown. No more messages or queries are sent. Decisions are stored at once, and so are the results of running
+   * effects. `idle` resolves when everything is stored, however many retries that takes.
    */
   drain(): void {
     this.#isDraining = true;
@@ -120,7 +120,7 @@ export class Engine {
     void this.#executeEffect(effect);
   }
 
-  /** An actor never rejects: every effect is answered. */
+  /** The actor never rejects, so every effect returns a result. */
   async #executeEffect(effect: CoreEffect): Promise<void> {
     const counter = effect.kind === "readWorkloads" ? "workloads" : "others";
     this.#inFlight[counter] += 1;

@@ -2,10 +2,10 @@ import { evictOldest } from "../core/git/evict-oldest.ts";
 import type { SlotMemory } from "../destinations/destination.ts";
 import { KeyedQueue } from "../clock/keyed-queue.ts";
 
-/** Slots whose content is known to this process; one costs some 150 bytes. */
+/** The maximum number of slots whose content is cached. Each takes about 150 bytes. */
 const cachedSlotsMax = 20_000;
 
-/** Allows one write at a time in each slot, and remembers the slot's content. A forgotten slot costs one request to the host. */
+/** Allows one write at a time in each slot, and caches the slot's content. An evicted slot costs one request to the host. */
 export class SlotMemories {
   readonly #queue = new KeyedQueue();
   readonly #contents = new Map<string, string>();
@@ -21,7 +21,7 @@ export class SlotMemories {
     return await this.#queue.run(slot, () => work(memory));
   }
 
-  /** Forgets the content of all slots, because another process may have written to them. */
+  /** Drops the cached content of all slots, because another process may have written to them. */
   clear(): void {
     this.#contents.clear();
   }

@@ -4,20 +4,20 @@ import type { FoundCommit, HostGit } from "../ports/git-host.ts";
 
 /** Each picked commit costs requests, and so does each commit of a rebased pull request. */
 const pickedMax = 100;
-/** The end of a rebase is looked for among this many commits. The first commits of a longer one count as pushes. */
+/** The last commit of a rebase is searched for among this many commits. The first commits of a longer rebase count as pushes. */
 const rebasedMax = 30;
 
-/** The questions that finding landings needs. */
+/** The git queries that are needed to find landings. */
 export type CommitSource = Pick<HostGit, "range" | "describe" | "defaultBranch" | "branchHead">;
 
-/** A merged pull request, from which a commit was picked. */
+/** A merged pull request from which a commit was cherry-picked. */
 interface Original {
   readonly pullRequest: PullRequest;
-  /** The commits that its merge made, oldest first. Together they have its whole change. */
+  /** The commits that its merge created, oldest first. Together they contain its whole change. */
   readonly commits: readonly string[];
 }
 
-/** Finds the pull requests from which commits were picked. One instance serves one question. */
+/** Finds the pull requests from which commits were cherry-picked. Use one instance per query. */
 export class CherryPicks {
   readonly unknownOriginals: UnknownOriginal[] = [];
   readonly #git: CommitSource;
@@ -32,7 +32,7 @@ export class CherryPicks {
     this.#isUnknownCommit = isUnknownCommit;
   }
 
-  /** The commits that a merge commit brought, as parts of its pull request. */
+  /** The commits that a merge commit merged, attributed to its pull request. */
   async listMergedCommits(merge: FoundCommit): Promise<readonly FoundCommit[]> {
     const range = merge.parents.length > 1 ? await this.#range(merge.parents[0], merge.sha) : [];
     return range
@@ -60,7 +60,9 @@ export class CherryPicks {
     return originals;
   }
 
-  /** Gitea names a pull request only for its last commit. This finds the merge or the rebase that brought `sha` to the default branch. */
+  /**
+   * Gitea returns a pull request only for its last commit. This finds the merge or rebase that added `sha` to the default branch.
+   */
   async #findMergingPullRequest({ sha }: CommitNode): Promise<PullRequest | null> {
     this.#defaultHead ??= await this.#git.branchHead(await this.#git.defaultBranch());
     const later = await this.#range(sha, this.#defaultHead);
@@ -72,14 +74,14 @@ export class CherryPicks {
     return (await this.#describe(line.slice(0, rebasedMax))).find((it) => it.sha === sha)?.pullRequest ?? null;
   }
 
-  /** The commits that a pull request's merge made, oldest first. */
+  /** The commits that a pull request's merge created, oldest first. */
   async listCommitsCreatedByMerge({ mergeCommit, headSha }: PullRequest): Promise<Original["commits"]> {
     const [merge] = await this.#describe([mergeCommit]);
     if (merge === undefined) return [];
     if (merge.parents.length > 1) return [merge.sha];
     const branch = await this.#range(merge.parents[0], headSha);
     const created: string[] = [];
-    // A squash makes one commit, and a rebase one for each of the branch. Gitea shows that only by their messages.
+    // A squash creates one commit, and a rebase one for each commit of the branch. On Gitea, only their messages identify them.
     const isFromPullRequest = ({ pullRequest, message }: FoundCommit) =>
       pullRequest
         ? pullRequest.mergeCommit === mergeCommit
@@ -97,7 +99,7 @@ export class CherryPicks {
     return nodes.length === 0 ? [] : await this.#git.describe(nodes, "");
   }
 
-  /** Empty if the host lacks a commit, such as the head of a deleted branch. That must not hold back the whole answer. */
+  /** Empty if a commit is missing on the host, such as the head of a deleted branch. That must not block the whole query. */
   async #range(base: string | undefined, head: string): ReturnType<HostGit["range"]> {
     try {
       return base === undefined ? [] : await this.#git.range(base, head);
@@ -108,7 +110,7 @@ export class CherryPicks {
   }
 }
 
-/** The merge commits that have `sha` only through a merged branch. Each commit comes after its parents in `commits`. */
+/** The merge commits that contain `sha` only through a merged branch. Each commit comes after its parents in `commits`. */
 function findMergesContaining(sha: string, commits: readonly CommitNode[]): readonly string[] {
   const containing = new Set([sha]);
   for (const it of commits) if (it.parents.some((parent) => containing.has(parent))) containing.add(it.sha);

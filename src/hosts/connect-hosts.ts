@@ -13,23 +13,23 @@ import { RestCache } from "./shared/rest-cache.ts";
 import { createRestHost } from "./shared/rest-host.ts";
 import { validateToken } from "./shared/validate-token.ts";
 
-/** The host of an account; null: Signalman's own. Nothing is read or connected before `open`. */
+/** Returns the host of an account; null means Signalman's own account. Nothing is read or connected before `open`. */
 export type HostResolver = (account: HostAccount | null) => GitHost;
 
 export interface HostConnections extends SecretSource {
   readonly gitHubClients: (account: HostAccount | null, signal: AbortSignal) => Promise<GitHubClients>;
   readonly fetchTrusting: GuardedFetchFactory;
   readonly now: () => number;
-  /** Ends requests that take too long. Real time by default. */
+  /** Used for request timeouts. Real time by default. */
   readonly clock?: Clock;
 }
 
-/** GitHub servers whose branch heads are remembered. A forgotten head costs one request of the rate limit. */
+/** The number of GitHub servers whose branch heads are cached. An evicted head costs one request of the rate limit. */
 const serversCachedMax = 100;
 
 export function connectHosts(connections: HostConnections): HostResolver {
   const { gitHubClients, fetchTrusting, now } = connections;
-  // Each server has its own heads: another one could give a false head with the true ETag.
+  // Each server has its own cache, because another server could return a false head with the real ETag.
   const headsByServer = new Map<string, BranchHeadCache>();
   const getHeadCache = (apiUrl = "") => {
     const heads: BranchHeadCache = headsByServer.get(apiUrl) ?? new Map();

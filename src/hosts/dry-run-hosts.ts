@@ -15,7 +15,7 @@ interface DryRunOptions {
   readonly onWrite: (write: HostWrite) => void;
 }
 
-/** The hosts as `replay` and `render` assume them: every write succeeds, and nothing leaves the process. */
+/** Fake git hosts for `replay` and `render`: every write succeeds, and no request leaves the process. */
 export class DryRunHosts {
   readonly #github = new DryRunGitHub();
   readonly #server = new DryRunServer();
@@ -33,7 +33,7 @@ export class DryRunHosts {
       ...host,
       async open(repository, signal) {
         const hosted = await host.open(repository, signal);
-        // No file is known. An empty list would say that the commit changed nothing.
+        // The changed files are unknown. An empty list would mean that the commit changed nothing.
         const git: HostGit = { ...hosted.git, diff: async () => null, withCache: () => git };
         return { ...hosted, git };
       },

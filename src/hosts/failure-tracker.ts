@@ -3,7 +3,9 @@ import { limits } from "../core/limits.ts";
 
 const triesMin = 3;
 
-/** Counts the failures of single parts of questions. A part that keeps failing must not hold back the rest for ever. */
+/**
+ * Counts the failures of each part of a git query, such as one diff. A part that keeps failing must not block the rest forever.
+ */
 export class FailureTracker {
   readonly #failures = new Map<string, { readonly count: number; readonly sinceMs: number }>();
   readonly #now: () => number;
@@ -12,7 +14,7 @@ export class FailureTracker {
     this.#now = now;
   }
 
-  /** Notes a failure. Returns true if the part has failed several times, and for at least `forMs`. */
+  /** Records a failure. Returns true if the part has failed several times, and for at least `forMs`. */
   keepsFailing(part: string, forMs: number): boolean {
     const { count = 0, sinceMs = this.#now() } = this.#failures.get(part) ?? {};
     this.#failures.set(part, { count: count + 1, sinceMs });

@@ -64,7 +64,7 @@ describe("the relation between two commits", () => {
     nock.cleanAll();
   });
 
-  test("a commit that GitHub does not know (yet)", async () => {
+  test("a commit that is not (yet) on GitHub", async () => {
     const second = await commit("two");
     github.shop.hideCommit(second);
     expect(await relation(github.first, second)).toEqual({ kind: "commitNotKnown" });
@@ -148,7 +148,7 @@ describe("the head of a branch", () => {
     expect(await asked.branchHead(question, signal)).toEqual({ kind: "head", sha: second });
   });
 
-  test("is not taken from another server that has given the same ETag", async () => {
+  test("is not taken from another server that returned the same ETag", async () => {
     const route = "GET /repos/{owner}/{repo}/commits/{ref}";
     const asking = { owner: "acme", repo: "shop", ref: "heads/main", headers: { accept: "application/vnd.github.sha" } };
     const { etag = "" } = (await github.octokit().request(route, asking)).headers;
@@ -169,7 +169,7 @@ describe("the head of a branch", () => {
   });
 });
 
-describe("the pull requests that came in with a range of commits", () => {
+describe("the pull requests of a range of commits", () => {
   const merged = async (method: "merge" | "squash" | "rebase", base?: string) => {
     const title = `${method} ${github.shop.pullRequests().length}`;
     const { number } = await github.shop.openPullRequest({ title, ...(base === undefined ? {} : { base }) }, { [title]: "x" });
@@ -211,7 +211,7 @@ describe("the pull requests that came in with a range of commits", () => {
     expect(one.number).not.toBe(two.number);
   });
 
-  test("commits are asked for in batches of fifty, in one GraphQL query each", async () => {
+  test("commits are requested in batches of fifty, in one GraphQL query each", async () => {
     const shas = Array.from({ length: 60 }, (_, index) => index.toString(16).padStart(40, "0"));
     const asked: number[] = [];
     nock("https://api.github.com")

@@ -16,7 +16,7 @@ import { GitResponseCache } from "./response-cache.ts";
 import { FailureTracker } from "./failure-tracker.ts";
 import { RangeReader } from "./range-reader.ts";
 
-/** The failures that all kinds of answer share. */
+/** The failure results that all kinds of query share. */
 type FailedResult = HostQueryResult<never>;
 
 interface QueryContext {
@@ -25,7 +25,7 @@ interface QueryContext {
   readonly signal: AbortSignal;
 }
 
-/** Answers the core's questions about history from any host. Never throws: every failure is an answer. */
+/** Runs the core's git history queries on any host. Never throws: every failure is returned as a result. */
 export class GitReader implements RepositoryHost {
   readonly #getHost: HostResolver;
   readonly #clock: Clock;
@@ -78,7 +78,7 @@ export class GitReader implements RepositoryHost {
         keepsFailing: (part, forMs) => this.#failures.keepsFailing(`${key} ${part}`, forMs),
       });
       const found = await findLandings(reader, { base, head, branch, picks, readFiles: reader.readFiles });
-      // The part of a host that lists a new commit can be ahead of the part that describes it.
+      // A host may list a new commit before it can return that commit's details.
       if (found.commits.length > 0 && found.landings.length === 0) return { kind: "commitNotKnown" };
       return { kind: "pullRequests", ...found, ...(reader.isPartial && { isPartial: true }) };
     });
@@ -111,7 +111,7 @@ export class GitReader implements RepositoryHost {
     });
   }
 
-  /** Tries the accounts that report on the repository, then Signalman's own, until one of them gets an answer. */
+  /** Tries the accounts that report on the repository, then Signalman's own, until one of them succeeds. */
   async #query<const Result>(
     { repository, accounts = [] }: HostQuery,
     signal: AbortSignal,
@@ -127,7 +127,7 @@ export class GitReader implements RepositoryHost {
       } catch (error) {
         const next = await this.#toFailedResult({ repository, host, signal }, host.classifyError(error, this.#clock.now()));
         if (next.kind === "commitNotKnown") return next;
-        // An account may answer later: the question is not given up because another account cannot answer it at all.
+        // A temporary failure of one account takes precedence over a permanent failure of another, so that the query is retried.
         if (failed === null || next.kind === "unavailable") failed = next;
       }
     }
@@ -160,13 +160,13 @@ export class GitReader implements RepositoryHost {
     return denied.kind === "noRepository" ? { ...denied, isForbidden: true } : denied;
   }
 
-  /** True if the host says that there is no such repository; false if it is there, or the host does not say. */
+  /** True if the host reports that the repository does not exist; false if it exists, or if the result is inconclusive. */
   async #isMissing(context: QueryContext): Promise<boolean> {
     const failure = await this.#probeRepository(context);
     return failure?.kind === "refused" && failure.status === 404;
   }
 
-  /** Asks for the repository itself. null if the host answers. */
+  /** Requests the repository itself. Returns null on success. */
   async #probeRepository({ host, repository, signal }: QueryContext): Promise<HostFailure | null> {
     try {
       await (await host.open(repository, signal)).check();

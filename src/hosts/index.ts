@@ -14,7 +14,7 @@ import { environmentDestination } from "./gitlab/environment.ts";
 import { gitLabAdapter } from "./gitlab/gitlab.ts";
 import type { RestAdapter } from "./shared/rest-host.ts";
 
-/** The hosts that are reached by an address and a token (src/hosts/adding-a-host.md). */
+/** The hosts that are accessed with a URL and a token (src/hosts/adding-a-host.md). */
 export const restAdapters: Readonly<Record<Exclude<HostName, "github">, RestAdapter>> = {
   gitea: giteaAdapter,
   gitlab: gitLabAdapter,

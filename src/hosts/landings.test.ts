@@ -13,7 +13,7 @@ function layer(number: number, headSha: string, target: string): MergedRequest {
   return { pullRequest, mergedMs: 1, source: `to-${headSha}`, target };
 }
 
-/** The files of each landing. The host names a pull request for its head, and the first `named` ones for the merge commit. */
+/** The files of each landing. The host returns a pull request for its head, and the first `named` ones for the merge commit. */
 async function filesOf(history: History, layers: readonly MergedRequest[], named = layers.length): Promise<readonly string[]> {
   const commits = Object.entries(history).map(([sha, parents]) => {
     const requests = sha === "merge" ? layers.slice(0, named) : layers.filter((it) => it.pullRequest.headSha === sha);
@@ -43,7 +43,7 @@ test.each<[string, readonly MergedRequest[], number?]>([
   expect(await filesOf(straight, layers, named)).toEqual(apart);
 });
 
-test("the commits order the layers, whatever their numbers are", async () => {
+test("the layers are ordered by their commits, not by their numbers", async () => {
   const layers = [layer(1, "tax", "to-mail2"), layer(2, "mail2", "main")];
   expect(await filesOf(straight, layers)).toEqual(["#2 at merge: cart mail1 mail2", "#1 at merge: tax"]);
 });
@@ -52,6 +52,6 @@ test("a single pull request costs only the diff of its merge commit", async () =
   expect(await filesOf(straight, [layer(1, "tax", "main")])).toEqual(["#1 at merge: merge"]);
 });
 
-test("a stack that has merged another branch is not cut, because its diffs do not add up", async () => {
+test("a stack that has merged another branch is not split, because its diffs do not add up", async () => {
   expect(await filesOf({ ...straight, mail1: ["cart", "base"] }, stack)).toEqual(["#3 at merge: merge"]);
 });

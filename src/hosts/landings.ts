@@ -4,16 +4,17 @@ import type { CommitNode, CommitText, LandedText, PullRequest } from "../core/gi
 import type { FoundCommit } from "../ports/git-host.ts";
 import type { CherryPicks, CommitSource } from "./cherry-picks.ts";
 
-// This file makes landings of each way of merging: a merge commit, a squash, a rebase or a fast-forward, a stack, or a copy.
+// This file finds the landings for every merge method: a merge commit, a squash, a rebase, a fast-forward, a stack or a
+// cherry-pick.
 
 type Source = Pick<CommitSource, "range" | "describe">;
 
 interface LandingsQuery {
-  /** "" for the head alone. */
+  /** "" to read only the head. */
   readonly base: string;
   readonly head: string;
   readonly branch: string;
-  /** null unless the originals of cherry-picked commits are wanted. */
+  /** null unless the originals of cherry-picked commits are needed. */
   readonly picks: CherryPicks | null;
   /** The files of each commit, in the same order. null for one that cannot be read. */
   readonly readFiles: (commits: readonly string[]) => Promise<readonly Landing["files"][]>;
@@ -26,7 +27,7 @@ interface LandingsResult extends Landings {
   readonly unknownOriginals: readonly UnknownOriginal[];
 }
 
-/** A landing before its files are read. Those are the sum of the diffs of `commits`. */
+/** A landing before its files are read. Its files are the sum of the diffs of `commits`. */
 interface LandingOutline extends Pick<Landing, "commit" | "rebased" | "pullRequest" | "isPartOfCarrier"> {
   /** The branch into which its pull request was merged. */
   readonly target?: string | undefined;
@@ -40,7 +41,7 @@ export async function findLandings(git: Source, query: LandingsQuery): Promise<L
   const listed = base === "" ? [{ sha: head, parents: [] }] : await git.range(base, head);
   const range = await git.describe(listed, branch);
   const tip = range.find((it) => it.sha === head);
-  // The commits that a merge brought have the lines of `cherry-pick -x`.
+  // The trailers of `cherry-pick -x` are in the merged commits, not in the merge commit.
   const mergedCommits = base === "" && picks !== null && tip !== undefined ? await picks.listMergedCommits(tip) : [];
   const walker = new FirstParentWalker([...range, ...mergedCommits], { git, picks });
   const line = walker.takeLine(head);
@@ -75,18 +76,19 @@ function collectCommits(outlines: readonly LandingOutline[]): readonly string[] 
 }
 
 /**
- * The commits that were pushed to a branch before this pull request moved it forwards. A host may name a promotion only for its last
- * commit. So a commit without a pull request shows a push only if the host names this one for an earlier commit than its last.
+ * The commits that were pushed to a branch before this pull request fast-forwarded it. A host may return a promotion only for its
+ * last commit. So a commit without a pull request counts as a push only if the host also returns this pull request for a commit
+ * other than its last.
  */
 function findEarlierPushes({ number, mergeCommit }: PullRequest, line: readonly FoundCommit[]): ReadonlySet<string> {
   const first = line.findIndex((it) => it.pullRequest?.number === number && it.sha !== mergeCommit);
   return new Set(line.slice(0, Math.max(first, 0)).flatMap((it) => (it.pullRequest === null ? it.sha : [])));
 }
 
-/** Cuts commits into lines of first parents: the branch itself, and the branches that were merged into it. */
+/** Splits commits into first-parent lines: the branch itself, and the branches that were merged into it. */
 class FirstParentWalker {
   readonly #unvisited: Map<string, FoundCommit>;
-  /** The pull requests that only moved a branch forwards. They end with the commit of another landing. */
+  /** The pull requests that only fast-forwarded a branch. Their last commit belongs to another landing. */
   readonly #promotions: ReadonlySet<number>;
   readonly #sources: Pick<LandingsQuery, "picks"> & { readonly git: Source };
 
@@ -96,7 +98,7 @@ class FirstParentWalker {
     this.#sources = sources;
   }
 
-  /** The line that ends at `sha`, oldest first, without the commits that an earlier line has. */
+  /** Removes and returns the line that ends at `sha`, oldest first, without the commits of earlier lines. */
   takeLine(sha: string | undefined): readonly FoundCommit[] {
     const line = this.#getLineTo(sha);
     for (const it of line) this.#unvisited.delete(it.sha);
@@ -104,7 +106,7 @@ class FirstParentWalker {
   }
 
   #getLineTo(sha: string | undefined): readonly FoundCommit[] {
-    // A set ends the walk even if a host names a commit as its own ancestor.
+    // A set ends the walk even if a host reports a commit as its own ancestor.
     const line = new Set<FoundCommit>();
     for (
       let it = this.#unvisited.get(sha ?? "");
@@ -115,7 +117,7 @@ class FirstParentWalker {
     return [...line].reverse();
   }
 
-  /** `carrier` is the pull request whose branch the line is. Its own commits count as pushes there. */
+  /** `carrier` is the pull request whose source branch is `line`. Its own commits count as pushes on that branch. */
   async buildOutlines(line: readonly FoundCommit[], carrier: PullRequest | null): Promise<readonly LandingOutline[]> {
     const outlines: LandingOutline[] = [];
     for (const commit of line) {
@@ -128,7 +130,7 @@ class FirstParentWalker {
       }
       for (const promotion of promotions) {
         if (layers?.some((it) => it.pullRequest?.number === promotion.pullRequest.number)) continue;
-        // A promotion carries all that came since the last pull request or push into the same branch.
+        // A promotion carries everything since the last pull request or push into the same branch.
         const pushed = findEarlierPushes(promotion.pullRequest, line);
         const promoted = outlines.splice(
           outlines.findLastIndex((it) => it.target === promotion.target || pushed.has(it.commit)) + 1,
@@ -152,8 +154,8 @@ class FirstParentWalker {
   }
 
   /**
-   * Cuts the merged branch at the heads of the pull requests that share the merge commit. null unless that branch is a straight
-   * line of their own commits, because only then do their diffs add up to the merge.
+   * Splits the merged branch at the heads of the pull requests that share the merge commit. null unless that branch is a linear
+   * sequence of their own commits, because only then do their diffs add up to the merge.
    */
   async #splitStack({ sha, parents, layers }: FoundCommit): Promise<readonly LandingOutline[] | null> {
     if (layers === undefined) return null;
@@ -187,12 +189,13 @@ class FirstParentWalker {
     const merged = await this.buildOutlines(this.takeLine(commit.parents[1]), carrier);
     // After a fast-forward, the commits of the branch are the line itself.
     const ownCommits = commit.ownCommits?.every((it) => it.sha !== commit.sha) === true ? commit.ownCommits : [];
-    // A squash or a rebase leaves the commits of its branch behind. One commit alone can only be another squash, which names its number.
+    // After a squash or a rebase, the branch's original commits are not in the range. A single commit can only carry another pull
+    // request if it is a squash, whose message has that number.
     const mayBeStack = ownCommits.length > 1 || ownCommits.some((it) => /\([#!]\d+\)$/m.test(it.message));
     const stack = mayBeStack ? new FirstParentWalker(await git.describe(ownCommits, ""), this.#sources) : null;
     const stacked = stack === null ? [] : await stack.buildOutlines(stack.takeLine(commit.pullRequest?.headSha), carrier);
     const branch = [...merged, ...stacked];
-    // A squash may repeat the lines of `cherry-pick -x` that its commits have, or leave them out.
+    // A squash may repeat the `cherry-pick -x` trailers of its commits, or omit them.
     const originals = (await picks?.findOriginals(commit)) ?? [];
     const copies = originals.map(({ pullRequest, commits }) => ({ commit: commit.sha, pullRequest, commits, carries: [] }));
     const isOwn = branch.every((it) => it.pullRequest === null);
@@ -200,7 +203,7 @@ class FirstParentWalker {
   }
 }
 
-/** A rebase makes several commits of one pull request, and so do the cherry-picks of its commits. */
+/** A rebase creates several commits for one pull request, and so does cherry-picking its commits. */
 function isSameLanding(before: LandingOutline, next: LandingOutline): boolean {
   if (before.pullRequest !== null || next.pullRequest !== null) return before.pullRequest?.number === next.pullRequest?.number;
   const getOriginalNumber = ({ carries }: LandingOutline) =>

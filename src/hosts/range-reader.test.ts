@@ -30,7 +30,7 @@ function readerWith(octokit: Octokit): GitReader {
 const diffOf = (index: number) => ({ path: `/repos/acme/shop/commits/${commits[index]}` });
 const requestsFor = (index: number) => github.world.requests.filter((it) => it.path === diffOf(index).path).length;
 
-/** The answers to the same question, 15 s apart, each as its kind or as the landings' files. */
+/** The results of the same query, 15 s apart, each as its kind or as the landings' files. */
 async function answers(count: number): Promise<readonly string[]> {
   const found: string[] = [];
   while (found.length < count) {
@@ -62,13 +62,13 @@ test("the failures of different diffs do not add up", async () => {
   expect(await answers(4)).toEqual(["unavailable", "unavailable", "unavailable", "a b c"]);
 });
 
-test("a rate limit is waited out, however often it comes, and the question goes on where it stopped", async () => {
+test("a query waits for every rate limit to end, and resumes where it stopped", async () => {
   github.world.fault({ kind: "secondaryLimit", retryAfterSeconds: 60, match: diffOf(1), times: 4 });
   expect(await answers(6)).toEqual([...Array<string>(4).fill("unavailable"), "a b c", "a b c"]);
   expect([0, 1, 2].map(requestsFor)).toEqual([1, 5, 1]);
 });
 
-test("a refused diff does not hold back the landings", async () => {
+test("a rejected diff does not block the landings", async () => {
   const octokit = github.octokit();
   octokit.hook.before("request", ({ url }) => {
     if (url.endsWith("/commits/{ref}")) throw Object.assign(new Error("Forbidden"), { status: 403, response: { headers: {} } });
@@ -77,7 +77,7 @@ test("a refused diff does not hold back the landings", async () => {
   expect(await answers(3)).toEqual(["noRepository", "noRepository", "? ? ?"]);
 });
 
-test("of over 300 commits, the older ones are not asked for, and are unreadable", async () => {
+test("of over 300 commits, the older ones are not requested, and are unreadable", async () => {
   const shas = Array.from({ length: 302 }, (_, index) => String(index));
   const asked: string[] = [];
   const git = { diff: async (sha: string) => (asked.push(sha), []) };
@@ -97,7 +97,7 @@ test.each([
   });
   reader = readerWith(octokit);
   expect((await answers(3)).at(-1)).toBe("a b c");
-  // The older commit of a rollback brings nothing, although the walk from it never meets the base.
+  // The older commit of a rollback adds no landings, although the walk from it never reaches the base.
   for (let tries = 0; tries < 3; tries += 1) {
     const back = await reader.pullRequests({ repository, base: commits[2]!, head: commits[0]!, branch: "main" }, neverAborted);
     expect(back.kind === "pullRequests" ? back.landings : []).toEqual([]);

@@ -3,9 +3,12 @@ import type { CommitNode } from "../core/git/relation.ts";
 import type { FoundCommit, HostFailure, HostGit, ListedCommit, QueryCache } from "../ports/git-host.ts";
 import { walkRange, walkedCommitsMax } from "./walk-range.ts";
 
-/** Each costs a request. The older commits of a longer range count as unreadable. */
+/** Each diff costs a request. The older commits of a longer range count as unreadable. */
 const diffsMax = 300;
-/** An unreadable diff leaves a doubt for good. It is tried for as long as an outcome can still have its pull requests. */
+/**
+ * An unreadable diff leaves its changes permanently unknown, so it is retried for as long as an outcome can wait for its pull
+ * requests.
+ */
 const diffRetryMs = 30_000;
 /** A commit that cannot be described counts as a push. Outcomes do not wait for that, but later pull requests do. */
 const describeRetryMs = 240_000;
@@ -13,18 +16,18 @@ const describeRetryMs = 240_000;
 export interface RangeReaderOptions {
   readonly git: Pick<HostGit, "range" | "relation" | "describe" | "diff">;
   readonly cached: QueryCache;
-  /** "" if the question is about one commit. */
+  /** "" if the query is about one commit. */
   readonly base: string;
-  /** null if the question was aborted. */
+  /** Returns null if the query was aborted. */
   readonly classifyError: (error: unknown) => HostFailure | null;
   readonly isHostUp: () => Promise<boolean>;
   /** See `FailureTracker`. */
   readonly keepsFailing: (part: string, forMs: number) => boolean;
 }
 
-/** Reads the commits, pull requests and diffs for one try of a question. It goes round a part that keeps failing. */
+/** Reads the commits, pull requests and diffs for one attempt of a query. It works around a part that keeps failing. */
 export class RangeReader {
-  /** Set once a commit has got no description. */
+  /** Set once a commit could not be described. */
   isPartial: true | undefined;
   readonly #options: RangeReaderOptions;
 
@@ -32,7 +35,10 @@ export class RangeReader {
     this.#options = options;
   }
 
-  /** A host makes the diff of a range along with its list, and fails if that is too large. The walk loses nothing. */
+  /**
+   * A host computes the diff of a range along with its list, and fails if that is too large. Walking the parents gives the same
+   * commits.
+   */
   readonly range = async (base: string, head: string): Promise<readonly ListedCommit[]> => {
     const { git, cached, keepsFailing } = this.#options;
     try {
@@ -52,7 +58,7 @@ export class RangeReader {
     } catch (error) {
       if (base === "" || !this.#mayBePartialFailure(error) || !keepsFailing("description", describeRetryMs)) throw error;
     }
-    // This rejects if the host describes no commit at all. That is an outage, which is waited out.
+    // This rejects if the host cannot describe any commit. That is an outage, so the query is retried later.
     await git.describe([{ sha: base, parents: [] }], branch);
     const found: FoundCommit[] = [];
     for (const commit of commits.slice(-walkedCommitsMax))
@@ -81,7 +87,7 @@ export class RangeReader {
     return { message: "", author: "", ...commit, pullRequest: null };
   }
 
-  /** A rate limit and rejected credentials concern every request, and are waited out. */
+  /** A rate limit and rejected credentials affect every request, so the whole query is retried later. */
   #mayBePartialFailure(error: unknown): boolean {
     const failure = this.#options.classifyError(error);
     return failure?.kind === "lost" || (failure?.kind === "refused" && failure.status !== 401);

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { GitResponseCache } from "./response-cache.ts";
 
-test("an answer is kept for its scope, for an hour, and until newer ones need its room; a failure is not kept", async () => {
+test("a response is cached per scope, for an hour or until newer ones evict it; a failure is not cached", async () => {
   let [now, asked] = [0, 0];
   const answers = new GitResponseCache(() => now);
   const ask = (scope: string) => answers.forScope(scope)("key", async () => (asked += 1));

@@ -2,12 +2,12 @@ import { KeyedQueue } from "../clock/keyed-queue.ts";
 import type { QueryCache } from "../ports/git-host.ts";
 
 const ttlMs = 3_600_000;
-/** For all answers together, as JSON. */
+/** The total size of all cached responses, as JSON. */
 const charactersMax = 8_000_000;
 
 /**
- * The hosts' answers about commits and merged pull requests, which do not change. A question that met a rate limit goes on where
- * it stopped, and questions about overlapping ranges share their requests.
+ * Caches the hosts' responses about commits and merged pull requests, which do not change. A query that hit a rate limit resumes
+ * where it stopped, and queries about overlapping ranges share their requests.
  */
 export class GitResponseCache {
   /** Oldest first. */
@@ -20,7 +20,7 @@ export class GitResponseCache {
     this.#now = now;
   }
 
-  /** `scope` names the account and the repository, so that no account gets what only another may see. */
+  /** `scope` identifies the account and the repository, so that no account gets data that only another may see. */
   forScope(scope: string): QueryCache {
     return (key, load) => this.#locks.run(`${scope} ${key}`, () => this.#getOrLoad(`${scope} ${key}`, load));
   }

@@ -1,7 +1,7 @@
 import { sortParentsFirst } from "../core/git/parents-first.ts";
 import type { HostGit, ListedCommit, QueryCache } from "../ports/git-host.ts";
 
-/** Each commit costs two questions. */
+/** Each commit costs two requests. */
 export const walkedCommitsMax = 200;
 
 interface Source {
@@ -12,8 +12,8 @@ interface Source {
 }
 
 /**
- * Finds the commits of base..head by their parents, oldest first. If the host cannot compare commits either, only the line of first
- * parents is found, and only if it leads to `base`. null if it does not.
+ * Finds the commits of base..head by following their parents, oldest first. If the host cannot compare commits either, only the
+ * first-parent line is found, and the result is null unless it leads to `base`.
  */
 export async function walkRange(
   { base, head }: { readonly base: string; readonly head: string },
@@ -31,7 +31,7 @@ export async function walkRange(
       return (canCompare = false);
     }
   };
-  /** Returns the commit before the line; "" after a root. */
+  /** Returns the commit at which the walk stopped; "" after a root commit. */
   const walk = async (start: string, { isSide }: { isSide: boolean }) => {
     let sha = start;
     while (sha !== "" && found.size < walkedCommitsMax && !found.has(sha) && !(await isInBase(sha))) {

@@ -12,7 +12,7 @@ function sending(headers: Record<string, string> = {}): IncomingMessage & PassTh
 const settle = async () => await new Promise((resolve) => setImmediate(resolve));
 
 describe("size limits for each body and for all bodies together", () => {
-  test("a body of the limit is read, one byte more is refused as too large", async () => {
+  test("a body at the limit is read, and one byte more is rejected as too large", async () => {
     const bodies = new BoundedBodyReader({ bytesMax: 4, allBytesMax: 100 });
     const request = sending();
     request.end("four");
@@ -24,7 +24,7 @@ describe("size limits for each body and for all bodies together", () => {
     expect(larger.destroyed).toBe(false);
   });
 
-  test("a Content-Length above the limit is refused before a byte is read", async () => {
+  test("a Content-Length above the limit is rejected before a byte is read", async () => {
     const bodies = new BoundedBodyReader({ bytesMax: 4, allBytesMax: 100 });
     expect(await bodies.read(sending({ "content-length": "5" }))).toEqual({ kind: "refused", status: 413 });
   });

@@ -15,7 +15,7 @@ export type ReadBodyResult =
 
 /**
  * Reads request bodies, with a size limit for each and for all together. Any client that reaches the port can send a body, and it
- * can be authenticated only after the whole body is read. A Content-Length above the limit is refused before reading.
+ * can be authenticated only after the whole body is read. A Content-Length above the limit is rejected before reading.
  */
 export class BoundedBodyReader {
   readonly #options: BodyLimits;
@@ -25,14 +25,14 @@ export class BoundedBodyReader {
     this.#options = options;
   }
 
-  /** Resolves when the body is read or will not be; never rejects. */
+  /** Resolves when the body is read, rejected or interrupted; never rejects. */
   async read(request: IncomingMessage): Promise<ReadBodyResult> {
     const { bytesMax, allBytesMax } = this.#options;
     if (Number(request.headers["content-length"] ?? 0) > bytesMax) return { kind: "refused", status: 413 };
     const chunks: Buffer[] = [];
     let bytes = 0;
     try {
-      // Leaving the loop must not destroy the request: it is still to be answered.
+      // Leaving the loop must not destroy the request, because it still needs a response.
       for await (const chunk of request.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
         bytes += chunk.length;
         this.#bytes += chunk.length;

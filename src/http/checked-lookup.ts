@@ -4,7 +4,7 @@ import type { DnsResolver } from "./resolve.ts";
 import { shareLookups } from "./share-lookups.ts";
 
 /**
- * Resolves a name once, and refuses it if ANY of its addresses is refused. The caller connects to the returned addresses without
+ * Resolves a name once, and rejects it if ANY of its addresses is blocked. The caller connects to the returned addresses without
  * another lookup, which prevents DNS rebinding. On success there is at least one address.
  */
 export function createCheckedLookup(guard: EgressGuard, resolve: DnsResolver = systemLookups): DnsResolver {

@@ -89,7 +89,7 @@ async function failure(promise: Promise<unknown>): Promise<HttpError | EgressRef
   throw new Error("it was answered");
 }
 
-test("a request that is answered or fails leaves no listener on its signal", async () => {
+test("a request that succeeds or fails leaves no listener on its signal", async () => {
   const { signal } = new AbortController();
   await client().request(post(await receiver((_, response) => response.end())), signal);
   await failure(client().request(post(await receiver((request) => request.socket.destroy())), signal));
@@ -122,7 +122,7 @@ describe("a response is returned whatever its status", () => {
     expect(requests).toBe(1);
   });
 
-  test("a body is read to the bound, and the rest is never waited for", async () => {
+  test("a body is read up to the limit, and the rest is never waited for", async () => {
     const url = await receiver((_, response) => {
       response.writeHead(200);
       response.write("x".repeat(1_000_000));
@@ -168,7 +168,7 @@ describe("a response is returned whatever its status", () => {
   });
 });
 
-describe("without a response, the error says whether the request may have arrived", () => {
+describe("without a response, the error shows whether the request may have arrived", () => {
   test("a refused connection: nothing arrived", async () => {
     const server = createTcpServer();
     const url = await listen(server);
@@ -194,7 +194,7 @@ describe("without a response, the error says whether the request may have arrive
     expect(error).toMatchObject({ code: "ConnectFailed", mayHaveArrived: false });
   });
 
-  test("a receiver that never answers: it may have arrived", async () => {
+  test("a receiver that never responds: it may have arrived", async () => {
     const url = await receiver(() => pass(200));
     const error = await failure(client().request(post(url, { timeoutMs: 200 }), never));
     expect(error).toMatchObject({ code: "TimedOut", mayHaveArrived: true });
@@ -259,7 +259,7 @@ test("a request that is aborted right before it is written is not sent", async (
   expect(requests).toBe(1);
 });
 
-describe("an invalid request is refused, and its secrets are not quoted", () => {
+describe("an invalid request is rejected, and its secrets are not quoted", () => {
   test.each<[string, Partial<HttpRequest> & { url: string }]>([
     ["an invalid URL", { url: "hooks" }],
     ["another scheme", { url: "file:///etc/passwd" }],

@@ -12,16 +12,19 @@ import { type Fetch, type GuardedFetchFactory, createAgentFetch, hostResponseByt
 import { HttpError } from "./http-error.ts";
 import { noProxies, type ProxySettings } from "./proxy-choice.ts";
 
-/** Look-up, TCP and TLS of one connection. */
+/** Covers the DNS lookup, TCP and TLS of one connection. */
 const connectTimeoutMs = 5_000;
 
 export interface HttpClientOptions {
   readonly egress: EgressSettings;
   /** None by default. */
   readonly proxies?: ProxySettings;
-  /** Called right before each request is written to its connection, also one to a proxy. If it throws, nothing is written. */
+  /**
+   * Called right before each request is written to its connection, including requests to a proxy. If it throws, nothing is
+   * written.
+   */
   readonly beforeSend?: () => void;
-  /** For tests: how names become addresses; `dns.lookup` by default. */
+  /** For tests: the DNS resolver; `dns.lookup` by default. */
   readonly resolve?: DnsResolver;
   /** For tests: measures a request's `timeoutMs`. */
   readonly clock?: Clock;
@@ -32,11 +35,10 @@ export interface HttpClient {
   /**
    * Sends one request and reads the response, whatever its status. Follows no redirect. `timeoutMs` covers the whole exchange. If
    * the status arrives but the body does not end, returns the partial response. A compressed body is not decoded.
-   *
-   * @throws EgressRefusedError if the guard refuses the address; HttpError if there is no response.
+   * @throws EgressRefusedError if the guard blocks the address; HttpError if there is no response.
    */
   request(request: HttpRequest, signal: AbortSignal): Promise<HttpResponse>;
-  /** For a git host that a Notification names, with the same guard. An answer above `hostResponseBytesMax` is an error. */
+  /** For a git host that a Notification names, with the same guard. A response above `hostResponseBytesMax` is an error. */
   readonly createGuardedFetch: GuardedFetchFactory;
   /** A `fetch` for the GitHub in the settings. It uses the proxies but no guard, because the administrator chose the address. */
   readonly unguardedFetch: Fetch;

@@ -22,7 +22,7 @@ afterEach(async () => {
   await face.close();
 });
 
-/** Each number is an identity of its own that trusts the same authority. */
+/** Each number is a separate identity that trusts the same CA. */
 async function post(identity: number, owner?: string): Promise<number> {
   const tls = { ca: authority.certificate + "\n".repeat(identity), client: null };
   const request = {

@@ -3,12 +3,12 @@ import { Agent, type buildConnector } from "undici";
 import type { TlsIdentity } from "../secrets/tls-identity.ts";
 import type { ConnectorOptions } from "./guarded-connector.ts";
 
-/** Separate connection pools that are kept for tenants, and for receivers with their own authorities or client certificate. */
+/** The maximum number of separate connection pools for tenants, and for receivers with their own CAs or client certificate. */
 export const tlsIdentitiesMax = 64;
 /** Idle connections to receivers are kept this long, then closed: most servers close theirs after 5 s or more. */
 const keepAliveMs = 4_000;
 
-/** Makes connections with these options of TLS. */
+/** Creates a connector with these TLS options. */
 export type ConnectorFactory = (tls: ConnectorOptions["tls"]) => buildConnector.connector;
 
 /**
@@ -60,7 +60,7 @@ export class ConnectionPools {
     });
   }
 
-  /** Requests that have begun are finished. */
+  /** Requests in flight are allowed to finish. */
   #retire(key: string, agent: Agent): void {
     this.#agents.delete(key);
     this.#closing.add(agent);

@@ -11,7 +11,7 @@ const text = '{"ok":true}';
 const never = new AbortController().signal;
 const remedy = "Configure the server, or the proxy in front of it, to honor Accept-Encoding";
 
-/** Starts a server that gives each request this answer, and a client for it. */
+/** Starts a server that gives each request this response, and a client for it. */
 async function answering(encoding: string | string[], body: Buffer | string, status = 200) {
   const offers: unknown[] = [];
   const server = createServer((request, response) => {
@@ -41,7 +41,7 @@ describe.each([
     [["identity", "gzip"], gzipSync(text)],
     ["Identity", text],
     ["", text],
-  ])("is offered gzip, and its answer in %j is read", async (encoding, body) => {
+  ])("is offered gzip, and its response in %j is read", async (encoding, body) => {
     const { http, url, offers } = await answering(encoding, body);
     const response = await fetchOf(http)(url);
     expect([offers, response.headers.get("etag"), await response.text()]).toEqual([["gzip"], "first", text]);
@@ -56,7 +56,7 @@ describe.each([
     [["gzip", "br"], '"gzip, br"', brotliCompressSync(gzipSync(text))],
     ["gzip, gzip", '"gzip, gzip"', gzipSync(gzipSync(text))],
     ["token=of <somebody>", "an unknown value", text],
-  ])("has its answer in %j refused before a decoder is made", async (encoding, found, body) => {
+  ])("has its response in %j rejected before a decoder is created", async (encoding, found, body) => {
     const names = ["createBrotliDecompress", "createZstdDecompress", "createGunzip"] as const;
     const decoders = names.map((it) => vi.spyOn(zlib, it));
     onTestFinished(() => decoders.forEach((it) => it.mockRestore()));
@@ -66,7 +66,7 @@ describe.each([
     expect(decoders.flatMap((it) => it.mock.calls.length)).toEqual([0, 0, 0]);
   });
 
-  test("has gzip refused if the caller asks for a plain answer", async () => {
+  test("has gzip rejected if the caller requests an uncompressed response", async () => {
     const { http, url, offers } = await answering("gzip", gzipSync(text));
     const refused = fetchOf(http)(url, { headers: { "accept-encoding": "identity" } });
     await expect(refused).rejects.toMatchObject({
@@ -82,7 +82,7 @@ describe.each([
   });
 });
 
-test("a write to GitHub whose answer is refused may have arrived, and its reason has the remedy", async () => {
+test("a write to GitHub whose response is rejected may have arrived, and its reason has the remedy", async () => {
   const { http, url } = await answering("br", brotliCompressSync(text), 201);
   const octokit = await newOctokit({ baseUrl: url, fetch: http.unguardedFetch });
   const error = await octokit.request("POST /repos/acme/shop/issues/1/comments").catch((reason: unknown) => reason);
@@ -97,14 +97,14 @@ describe("a webhook's receiver", () => {
   test.each([
     ["br", brotliCompressSync(text)],
     ["gzip", gzipSync(text)],
-  ])("is offered no encoding, and its answer in %s keeps its status without a body", async (encoding, body) => {
+  ])("is offered no encoding, and its response in %s keeps its status without a body", async (encoding, body) => {
     const { http, url, offers } = await answering(encoding, body, 202);
     const unreadableReason = `the chat returned 202 with "${encoding}" as its Content-Encoding. Allowed: no encoding. ${remedy}`;
     expect(await post(http, url)).toMatchObject({ status: 202, body: "", unreadableReason });
     expect(offers).toEqual(["identity"]);
   });
 
-  test("may call its plain answer identity", async () => {
+  test("may label an uncompressed response as identity", async () => {
     const { http, url } = await answering("IDENTITY", text);
     expect(await post(http, url)).toEqual({ status: 200, headers: expect.anything() as unknown, body: text });
   });

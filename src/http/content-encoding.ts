@@ -1,7 +1,7 @@
-/** The values that Signalman sends as `Accept-Encoding`. "identity" asks for an answer that is not compressed. */
+/** The values that Signalman sends as `Accept-Encoding`. "identity" requests an uncompressed response. */
 export type AcceptedEncoding = "gzip" | "identity";
 
-/** An answer in an encoding that was not offered. Its body has reached no decoder. */
+/** A response in an encoding that was not offered. Its body was not passed to any decoder. */
 export class ContentEncodingError extends Error {
   override readonly name = "ContentEncodingError";
 }
@@ -14,9 +14,9 @@ interface ResponseHead {
   readonly headers: Readonly<Record<string, Header>>;
 }
 
-/** The encodings of an answer's body, in the order in which they were applied and in their usual spelling (RFC 9110 §8.4.1). */
+/** The encodings of a response body, in the order in which they were applied and in their usual spelling (RFC 9110 §8.4.1). */
 export function parseContentEncodings({ status, headers }: ResponseHead): readonly string[] {
-  // An answer without a body may still name the encoding that its body would have.
+  // A response without a body may still name the encoding that its body would have.
   if ([204, 205, 304].includes(status) || headers["content-length"] === "0") return [];
   const names = [headers["content-encoding"] ?? []].flat().flatMap((it) => it.toLowerCase().split(","));
   return names
@@ -26,8 +26,8 @@ export function parseContentEncodings({ status, headers }: ResponseHead): readon
 }
 
 /**
- * Why an answer's body must not be read; null if it may be. A Notification can name any server, so a server must not choose which
- * of Node's decoders runs. Two layers of gzip are refused too, because each multiplies the size.
+ * Returns the reason why a response body must not be read, or null. A Notification can name any server, so a server must not
+ * choose which of Node's decoders runs. Two layers of gzip are rejected too, because each multiplies the size.
  */
 export function checkContentEncoding(
   response: ResponseHead,

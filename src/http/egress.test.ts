@@ -5,7 +5,7 @@ function refused(address: string, settings: Partial<EgressSettings> = {}, host =
   return createEgressGuard({ strict: false, allow: [], ...settings }).getBlockReason(host, address) !== null;
 }
 
-describe("refused always: link-local, metadata, loopback, unspecified", () => {
+describe("always blocked: link-local, metadata, loopback, unspecified", () => {
   test.each([
     "127.0.0.1",
     "127.255.255.254",
@@ -91,14 +91,17 @@ describe("--allow-egress", () => {
     expect(refused("127.0.0.1", settings, "corp.example.com")).toBe(true);
   });
 
-  test.each(["10.0.0.0/33", "300.0.0.1", "a b", "", "https://x.example"])("%j is refused with the allowed forms", (entry) => {
-    expect(() => createEgressGuard({ strict: false, allow: [entry] })).toThrow(
-      /is not a CIDR, an IP address or a host suffix\. Allowed:/,
-    );
-  });
+  test.each(["10.0.0.0/33", "300.0.0.1", "a b", "", "https://x.example"])(
+    "%j is rejected, and the error lists the allowed forms",
+    (entry) => {
+      expect(() => createEgressGuard({ strict: false, allow: [entry] })).toThrow(
+        /is not a CIDR, an IP address or a host suffix\. Allowed:/,
+      );
+    },
+  );
 });
 
-test("a refusal says what the address is and the remedy", () => {
+test("the reason names the kind of address and the remedy", () => {
   const guard = createEgressGuard({ strict: true, allow: [] });
   expect(guard.getBlockReason("x", "169.254.169.254")).toBe(
     "169.254.169.254 is a link-local address. Only an administrator can allow it: --allow-egress 169.254.169.254.",
@@ -123,6 +126,6 @@ test.each([
   "http://2852039166",
   "http://0xa9fea9fe",
   "http://100.100.100.200",
-])("the host of %s is refused", (url) => {
+])("the host of %s is blocked", (url) => {
   expect(refused(new URL(url).hostname.replaceAll(/[[\]]/g, ""))).toBe(true);
 });

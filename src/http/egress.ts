@@ -3,18 +3,18 @@ import ipaddr from "ipaddr.js";
 
 /** Where requests may go (docs/guide/security.md#outbound-requests). */
 export interface EgressSettings {
-  /** True: private ranges are refused too (`--strict-egress`). */
+  /** If true, private ranges are blocked too (`--strict-egress`). */
   readonly strict: boolean;
   /**
    * `--allow-egress`: CIDRs or addresses ("10.0.0.0/8", "::1") and host suffixes ("corp.example.com": that host and all below
    * it).
    */
   readonly allow: readonly string[];
-  /** True if whoever reads a refusal has typed the command, and can add the flag. */
+  /** True if the person who reads the error has typed the command, and can add the flag. */
   readonly isInteractive?: boolean;
 }
 
-/** A connection that the guard refused before it was made. `reason` has the remedy. */
+/** A connection that the guard blocked before it was made. `reason` has the remedy. */
 export class EgressRefusedError extends Error {
   override readonly name = "EgressRefusedError";
   readonly code = "EgressRefused";
@@ -26,9 +26,8 @@ export class EgressRefusedError extends Error {
   }
 }
 
-/** A guard for one setting. */
 export interface EgressGuard {
-  /** Why an address is refused, or null. `host` is the name that was asked for, or the address itself. */
+  /** Why an address is blocked, or null. `host` is the requested name, or the address itself. */
   getBlockReason(host: string, address: string): string | null;
   /** True if the administrator allows the name itself (a host suffix of `--allow-egress`), so that a proxy may look it up. */
   trustsName(host: string): boolean;
@@ -37,18 +36,18 @@ export interface EgressGuard {
 type Cidr = readonly [ipaddr.IPv4 | ipaddr.IPv6, number];
 
 /**
- * Addresses of cloud metadata services that lie outside of link-local: AWS over IPv6, Alibaba Cloud, Oracle Cloud (classic) and
+ * Addresses of cloud metadata services outside the link-local range: AWS over IPv6, Alibaba Cloud, Oracle Cloud (classic) and
  * Azure's WireServer. Their providers document them as reachable from every machine.
  */
 const metadataAddresses = new Set(["fd00:ec2::254", "fd20:ce::254", "100.100.100.200", "192.0.0.192", "168.63.129.16"]);
 
 /**
- * The local-use NAT64 prefix (RFC 8215). Only the local network knows the position of the embedded IPv4 address (RFC 6052 §2.2),
+ * The local-use NAT64 prefix (RFC 8215). The position of the embedded IPv4 address depends on the local network (RFC 6052 §2.2),
  * so the guard cannot check the real destination.
  */
 const localNat64 = ipaddr.IPv6.parse("64:ff9b:1::");
 
-/** The ipaddr.js ranges of ordinary hosts. `strict` refuses the private ranges. All other ranges are refused in both modes. */
+/** The ipaddr.js ranges of ordinary hosts. `strict` blocks the private ranges. All other ranges are blocked in both modes. */
 const publicRanges = new Set(["unicast"]);
 const privateRanges = new Set(["private", "uniqueLocal", "carrierGradeNat", "benchmarking"]);
 

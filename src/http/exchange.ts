@@ -7,7 +7,7 @@ import { HttpError, type HttpErrorCode } from "./http-error.ts";
 import { ProxyError } from "./proxy-tunnel.ts";
 import type { Clock } from "../clock/clock.ts";
 
-/** Receivers' answers are read for their status and a short error text only. */
+/** Responses of receivers are read only for their status and a short error text. */
 const responseBytesMax = 65_536;
 
 type Controller = Dispatcher.DispatchController;
@@ -33,7 +33,7 @@ export class HttpExchange implements Dispatcher.DispatchHandler {
     this.#beforeSend = beforeSend;
   }
 
-  /** Starts the exchange by `dispatch`, and ends it at the latest after `timeoutMs` or when `signal` says so. */
+  /** Starts the exchange by calling `dispatch`, and ends it at the latest after `timeoutMs` or when `signal` is aborted. */
   async run(options: { clock: Clock; timeoutMs: number; signal: AbortSignal }, dispatch: () => void): Promise<HttpResponse> {
     const { clock, timeoutMs, signal } = options;
     const abort = () => this.#abort("Aborted", `the request to ${this.#receiver} was canceled`);
@@ -86,7 +86,7 @@ export class HttpExchange implements Dispatcher.DispatchHandler {
   #resolveResponse(broken: Pick<HttpResponse, "isIncomplete"> = {}): void {
     this.#isSettled = true;
     const head = { status: this.#status, headers: this.#headers };
-    // The status counts even if the body is refused, because the receiver has acted on the request.
+    // The status counts even if the body is rejected, because the receiver has acted on the request.
     const unreadableReason = checkContentEncoding(head, { sender: this.#receiver, offered: "identity" });
     if (unreadableReason !== null) return this.#done.resolve({ ...head, body: "", unreadableReason });
     this.#done.resolve({ ...head, body: Buffer.concat(this.#chunks).toString("utf8"), ...broken });

@@ -77,7 +77,7 @@ describe("the egress guard checks each connection", () => {
     "http://[::ffff:127.0.0.1]",
     "http://[::ffff:7f00:1]",
     "https://localhost",
-  ])("%s is refused, both directly and through a proxy", async (url) => {
+  ])("%s is blocked, both directly and through a proxy", async (url) => {
     const proxy = await startProxy();
     for (const proxies of [{ https: "", http: "", except: [] }, proxy.settings]) {
       const error = await failure(post(url, { ...nothingAllowed, proxies }));
@@ -87,7 +87,7 @@ describe("the egress guard checks each connection", () => {
     expect(proxy.asked).toEqual([]);
   });
 
-  test("a name is refused if any of its addresses is refused", async () => {
+  test("a name is blocked if any of its addresses is blocked", async () => {
     const resolve: DnsResolver = (_, callback) =>
       callback(null, [
         { address: "127.0.0.1", family: 4 },
@@ -110,7 +110,7 @@ describe("the egress guard checks each connection", () => {
     expect([lookups, world.requests.length]).toEqual([1, 1]);
   });
 
-  test("a name that changes between two requests is refused at the second one", async () => {
+  test("a name that changes between two requests is blocked at the second one", async () => {
     const { port } = await receiver();
     let address = "127.0.0.1";
     const resolve: DnsResolver = (_, callback) => callback(null, [{ address, family: 4 }]);
@@ -177,14 +177,14 @@ describe("the egress guard also applies through a proxy (src/http/why-a-proxy-is
     expect([proxy.asked, world.requests.length]).toEqual([[`127.0.0.1:${port}`], 1]);
   });
 
-  test("a name that resolves to a forbidden address is refused without contacting the proxy", async () => {
+  test("a name that resolves to a forbidden address is blocked without contacting the proxy", async () => {
     const proxy = await startProxy();
     const resolve: DnsResolver = (_, callback) => callback(null, [{ address: "127.0.0.2", family: 4 }]);
     expect(await failure(post("https://meta.example", { proxies: proxy.settings, resolve }))).toBeInstanceOf(EgressRefusedError);
     expect(proxy.asked).toEqual([]);
   });
 
-  test("an explicitly allowed name is resolved by the proxy, because local DNS may not know it", async () => {
+  test("an explicitly allowed name is resolved by the proxy, because local DNS may not have it", async () => {
     const { port, world } = await receiver();
     const proxy = await startProxy();
     const unknown: DnsResolver = (_, callback) => callback(Object.assign(new Error("no"), { code: "ENOTFOUND" }), []);

@@ -51,7 +51,6 @@ export function createGuardedConnector(guard: EgressGuard, options: ConnectorOpt
   };
 }
 
-/** Adapts `lookup` to Node's LookupFunction. */
 function toNodeLookup(lookup: DnsResolver): LookupFunction {
   return (hostname, { all }, callback) =>
     lookup(hostname, (error, addresses) => {

@@ -27,7 +27,7 @@ test("returns a response like the global fetch", async () => {
   expect([answer.status, await answer.json()]).toEqual([200, { id: 1 }]);
 });
 
-test("the egress guard refuses before a connection is made", async () => {
+test("the egress guard blocks the request before a connection is made", async () => {
   let count = 0;
   const refused = fetched((_, response) => response.end(String((count += 1))), []);
   await expect(refused).rejects.toMatchObject({ cause: expect.any(EgressRefusedError) as unknown });

@@ -11,8 +11,8 @@ export type Fetch = (input: string | URL | Request, init?: RequestInit) => Promi
 export type GuardedFetchFactory = (ca: string | null) => Fetch;
 
 /**
- * A `fetch` that offers gzip, unless the caller asks for "identity", and rejects an answer in any other encoding. For
- * `beforeSend`, see HttpClientOptions. A request may wait long for its connection, so it is called only after that.
+ * A `fetch` that offers gzip, unless the caller requests "identity", and rejects a response in any other encoding. For
+ * `beforeSend`, see HttpClientOptions. A request may wait a long time for its connection, so the hook is called only after that.
  */
 export function createAgentFetch(agent: Dispatcher, beforeSend: () => void): Fetch {
   // Node's types of `fetch` are those of the undici inside of it, which may be another version.
@@ -25,7 +25,7 @@ export function createAgentFetch(agent: Dispatcher, beforeSend: () => void): Fet
   };
 }
 
-/** undici's `fetch` decodes whatever an answer names, so the answer is checked before `fetch` sees it. */
+/** undici's `fetch` decodes any encoding that a response names, so the response is checked before `fetch` sees it. */
 function createInterceptor(offered: AcceptedEncoding, beforeSend: () => void): Dispatcher.DispatcherComposeInterceptor {
   return (dispatch) => (options, handler) =>
     dispatch(options, {

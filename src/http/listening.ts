@@ -1,9 +1,9 @@
 import type { Server } from "node:http";
 import type { AddressInfo } from "node:net";
 
-/** A request to our own servers: GitHub itself gives up after 10 s (30 s on a GHES). */
+/** The timeout for a request to our own servers. GitHub itself gives up after 10 s (30 s on a GHES). */
 const requestTimeoutMs = 30_000;
-/** Connections that are still open after this are cut at shutdown. */
+/** At shutdown, connections that are still open after this time are closed by force. */
 const serverCloseMs = 2_000;
 
 /** Listens on `host`, or on all addresses if it is "". Rejects if the port cannot be bound. Slow requests time out. */

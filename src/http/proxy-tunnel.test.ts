@@ -86,7 +86,7 @@ test("a proxy that allows the receiver by name passes the message once the advis
   expect(await post(connectThrough(proxy, ["hooks.example"]), `http://${host}`)).toMatchObject({ status: 204 });
 });
 
-test("the error for a proxy that never answers names its setting", async () => {
+test("the error for a proxy that never responds names its setting", async () => {
   const silent = createServer((socket) => socket.resume().on("error", () => {})).listen(0, "127.0.0.1");
   await once(silent, "listening");
   onTestFinished(() => void silent.close());

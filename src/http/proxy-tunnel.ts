@@ -31,8 +31,8 @@ interface TunnelOptions {
 }
 
 /**
- * Asks a proxy for a tunnel (CONNECT, RFC 9110 §9.3.6). Calls the callback once, with an error or a socket to the target. The
- * proxy's own address is not guarded, because the administrator configures it.
+ * Requests a tunnel from a proxy (CONNECT, RFC 9110 §9.3.6). Calls the callback once, with an error or a socket to the target.
+ * The proxy's own address is not guarded, because the administrator configures it.
  */
 export function openTunnel(tunnel: TunnelOptions, callback: (error: Error | null, socket: Socket | null) => void): void {
   const { proxy, host, port, timeoutMs, beforeSend } = tunnel;
@@ -69,7 +69,7 @@ export function openTunnel(tunnel: TunnelOptions, callback: (error: Error | null
     socket.destroy();
     failRejected(statusCode);
   });
-  // An answer in place of the tunnel, by a server that does not know CONNECT.
+  // An ordinary response instead of a tunnel, from a server that does not support CONNECT.
   request.once("response", ({ statusCode }) => failRejected(statusCode));
   request.on("error", ({ code = "no response" }: NodeJS.ErrnoException) =>
     failUnreachable(`the proxy cannot be reached: ${code}`),

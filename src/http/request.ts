@@ -18,11 +18,11 @@ export interface HttpRequest {
 export interface HttpResponse {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
-  /** Cut at `responseBytesMax`. */
+  /** Truncated at `responseBytesMax`. */
   readonly body: string;
   /** Set if the body was interrupted or timed out. `body` is the part that arrived. */
   readonly isIncomplete?: true;
-  /** Set if the body is compressed, and says so with a remedy. `body` is then "". */
+  /** Set if the body is compressed: an explanation with a remedy. `body` is then "". */
   readonly unreadableReason?: string;
   /** Set if nothing was sent (`render`, `replay`). The receiver is assumed to accept the message. */
   readonly isAssumed?: true;

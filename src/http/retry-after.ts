@@ -1,8 +1,8 @@
 import { limits } from "../core/limits.ts";
 
 /**
- * The time until which a receiver asks us to wait, in milliseconds since the epoch; 0 if it does not ask. Accepts seconds or an
- * HTTP date (RFC 9110 §10.2.3). The wait is at most `limits.retryAfterMaxMs`.
+ * The time until which `Retry-After` requires us to wait, in milliseconds since the epoch; 0 if no wait is required. Accepts
+ * seconds or an HTTP date (RFC 9110 §10.2.3). The wait is at most `limits.retryAfterMaxMs`.
  */
 export function parseRetryAfter(value: string | undefined, now: number): number {
   const text = value?.trim() ?? "";

@@ -60,19 +60,19 @@ describe("the operations port", () => {
   });
 
   const hasIPv6 = Object.values(networkInterfaces()).some((it) => it?.some(({ address }) => address === "::1"));
-  test.runIf(hasIPv6)("by default it answers over IPv4 and over IPv6, as clusters have either", async () => {
+  test.runIf(hasIPv6)("by default it listens on IPv4 and IPv6, because a cluster may have either", async () => {
     const { port } = new URL((await start({ host: sampleSettings().host })).opsUrl);
     for (const address of ["127.0.0.1", "[::1]"]) expect((await fetch(`http://${address}:${port}/healthz`)).status).toBe(200);
   });
 
-  test("answers 404 to other paths and 405 to a POST", async () => {
+  test("returns 404 for other paths and 405 for a POST", async () => {
     const { opsUrl, appUrl } = await start();
     expect((await fetch(`${opsUrl}/admin`)).status).toBe(404);
     expect((await fetch(`${opsUrl}/metrics`, { method: "POST", body: "x" })).status).toBe(405);
     expect(appUrl).toBe("");
   });
 
-  test.each(["//", "http://[", "/%"])("answers 404 to a request for %s, and keeps running", async (path) => {
+  test.each(["//", "http://[", "/%"])("returns 404 for a request for %s, and keeps running", async (path) => {
     const { opsUrl } = await start();
     const { port } = new URL(opsUrl);
     const answer = await raw(Number(port), `GET ${path} HTTP/1.1\r\nhost: x\r\nconnection: close\r\n\r\n`);
@@ -80,7 +80,7 @@ describe("the operations port", () => {
     expect((await fetch(`${opsUrl}/healthz`)).status).toBe(200);
   });
 
-  test("answers 500 and logs one line if a scrape fails", async () => {
+  test("returns 500 and logs one line if a scrape fails", async () => {
     const failing = { scrape: () => Promise.reject(new Error("no metrics")) } as unknown as Metrics;
     const { opsUrl, lines } = await start({ metrics: failing });
     expect((await fetch(`${opsUrl}/metrics`)).status).toBe(500);
@@ -125,7 +125,7 @@ describe("GitHub's webhooks", () => {
     expect([bodies, lines]).toEqual([["next"], []]);
   });
 
-  test("an answer that fails in its middle is cut off, not left hanging", async () => {
+  test("a response that fails partway is aborted, not left hanging", async () => {
     const { appUrl, lines } = await start({
       hooks: async (_, response) => {
         response.writeHead(200, { "content-length": "10" });
@@ -138,7 +138,7 @@ describe("GitHub's webhooks", () => {
     expect(lines).toHaveLength(1);
   });
 
-  test("a body that is declared larger than GitHub's largest is refused before it is read", async () => {
+  test("a body that is declared larger than GitHub's largest is rejected before it is read", async () => {
     const { bodies, hooks } = handler();
     const { appUrl } = await start({ hooks });
     const head = `POST /hooks HTTP/1.1\r\nhost: x\r\ncontent-length: ${hookBytesMax + 1}\r\n\r\n`;
@@ -147,7 +147,7 @@ describe("GitHub's webhooks", () => {
     expect(bodies).toEqual([]);
   });
 
-  test("a body that exceeds the limit while it is read is refused with 413", async () => {
+  test("a body that exceeds the limit while it is read is rejected with 413", async () => {
     const { bodies, hooks } = handler();
     const { appUrl } = await start({ hooks });
     expect(await status413(appUrl)).toBe(413);
@@ -190,7 +190,7 @@ describe("closing", () => {
     await expect(fetch(server.appUrl)).rejects.toThrow();
   });
 
-  test("an unanswered request and a silent connection are closed by force", async () => {
+  test("a request without a response and an unused connection are closed by force", async () => {
     const entered = Promise.withResolvers<void>();
     const server = await start({
       hooks: async () => {
@@ -219,7 +219,7 @@ async function raw(port: number, text: string): Promise<string> {
   return answer;
 }
 
-/** Sends chunks without a declared length until an answer comes. */
+/** Sends chunks without a declared length until a response arrives. */
 async function status413(appUrl: string): Promise<number> {
   const chunk = Buffer.alloc(1024 * 1024);
   return await new Promise((resolve, reject) => {

@@ -7,7 +7,7 @@ import { closeServer, listen, getServerUrl } from "./listening.ts";
 
 /** The largest webhook payload that GitHub delivers (github-facts §1.9). */
 export const hookBytesMax = 26_214_400;
-/** The body of a refused request is read this long before the connection is cut, so that the response can arrive. */
+/** The body of a rejected request is read for this long before the connection is closed, so that the response can arrive. */
 const rejectedBodyDrainMs = 1_000;
 /** All webhook bodies that are being read at once: a sender without the secret can send bodies too, and the heap is small. */
 const hooksInFlightBytesMax = 67_108_864;
@@ -30,7 +30,7 @@ export interface ServerOptions {
 
 export interface RunningServer {
   readonly opsUrl: string;
-  /** "" if GitHub's webhooks are not listened to. */
+  /** "" if the server for GitHub's webhooks is not started. */
   readonly appUrl: string;
   /** Stops accepting connections, gives requests time to finish, then closes the remaining connections. */
   close(): Promise<void>;

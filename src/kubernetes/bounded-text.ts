@@ -1,4 +1,4 @@
-/** Gathers one text after another from their parts. Each is decoded as a whole, so no character is split. */
+/** Collects the chunks of one text at a time. Each text is decoded as a whole, so no character is split. */
 export class BoundedTextBuffer {
   readonly #bytesMax: number;
   readonly #onOversized: () => void;
@@ -20,7 +20,7 @@ export class BoundedTextBuffer {
     this.#onOversized();
   }
 
-  /** Ends the text with its last part, and begins the next. null if it was oversized. */
+  /** Adds the last chunk, returns the text and resets the buffer. Returns null if the text was oversized. */
   end(last: Buffer): string | null {
     this.add(last);
     const parts = this.#parts;

@@ -57,14 +57,14 @@ describe("the client", () => {
     });
   });
 
-  test("leaves no listener on the signal of a request that is answered or refused", async () => {
+  test("leaves no listener on the signal after a request succeeds or fails", async () => {
     const options = { signal: new AbortController().signal };
     await cluster().client.create(bundles, object("a"), options);
     await failureOf(cluster().client.get(bundle("missing"), options));
     expect(getEventListeners(options.signal, "abort")).toEqual([]);
   });
 
-  test("reports whether a failed request was refused, was disconnected, timed out or was aborted", async () => {
+  test("reports whether a failed request was rejected, was disconnected, timed out or was aborted", async () => {
     const { client, api, clock } = cluster();
     api.faults.add({ fault: { kind: "tooManyRequests", retryAfterSeconds: 3 }, times: 1 });
     expect(await failureOf(client.get(bundle("a"), { signal }))).toMatchObject({
@@ -116,7 +116,7 @@ describe("the client", () => {
   test.each([
     [200, { status: 0, reason: "InvalidAnswer" }],
     [409, { status: 409 }],
-  ])("refuses a compressed answer with the status %i, without waiting for its end", async (status, expected) => {
+  ])("rejects a compressed response with the status %i, without waiting for its end", async (status, expected) => {
     const clock = new VirtualClock(startMs);
     const { kubeconfig } = await startScriptedServer({
       lists: [(response) => response.writeHead(status, { "content-encoding": "gzip" }).write(gzipSync("{}"))],
@@ -158,7 +158,7 @@ test("the cluster is identified by the uid of kube-system", async () => {
   expect(await fetchClusterUid(client, signal)).toBe(found?.metadata.uid);
 });
 
-test("a refused token is read again for the next request", async () => {
+test("a rejected token is read again for the next request", async () => {
   const { api, clock } = cluster();
   const token = (value: string) => ({ headers: { authorization: `Bearer ${value}` }, dispatcher: new Agent() });
   let current = token("old");

@@ -13,11 +13,11 @@ import { ListDecoder } from "./list-decoder.ts";
 import { createStatusError } from "./status-error.ts";
 import { TimeSlice } from "./time-slice.ts";
 
-/** One read or write of one object; the API server itself ends a request after 60 s. */
+/** The timeout for a read or write of one object. The API server itself ends a request after 60 s. */
 const kubernetesRequestMs = 10_000;
 /** The timeout for one page of a list, even if data is still arriving. */
 const kubernetesPageMs = 60_000;
-/** One answer that is read as a whole. */
+/** The size limit for a response that is read as a whole. */
 const responseBytesMax = 16_777_216;
 
 export type KubernetesQuery = Readonly<Record<string, string | number | boolean>>;
@@ -27,7 +27,7 @@ export interface RequestOptions {
   /** `kubernetesRequestMs` by default. */
   readonly timeoutMs?: number;
   readonly query?: KubernetesQuery;
-  /** Asks for metadata only, so that a large object is not sent back and parsed. A server may still send the whole object. */
+  /** Requests metadata only, so that a large object is not sent back and parsed. A server may still send the whole object. */
   readonly isMetadataOnly?: boolean;
 }
 

@@ -55,20 +55,20 @@ function useContext(config: KubeConfig, name: string): void {
 }
 
 export class KubernetesCredentials {
-  /** Base address of the API server, without a slash at its end. */
+  /** The base URL of the API server, without a trailing slash. */
   readonly server: string;
   /** The context's namespace; "default" if it has none. */
   readonly namespace: string;
   readonly #config: KubeConfig;
   readonly #clock: Clock;
   readonly #remedy: string;
-  /** Plain HTTP, or HTTPS with the system's certificates: client-node makes no dispatcher for those. */
+  /** For plain HTTP, or HTTPS with the system's certificates: client-node creates no dispatcher for those. */
   readonly #defaultDispatcher = new Agent();
   #customDispatcher: Dispatcher | null = null;
   #fingerprint = "";
   #current: { readonly authorization: Promise<Authorization>; readonly atMs: number } | null = null;
 
-  /** `remedy` ends the error if the credentials cannot be read. */
+  /** `remedy` is appended to the error if the credentials cannot be read. */
   constructor(config: KubeConfig, server: string, { clock, remedy = defaultRemedy }: { clock: Clock; remedy?: string }) {
     this.server = server.replace(/\/+$/, "");
     this.namespace = config.getContextObject(config.getCurrentContext())?.namespace ?? "default";
@@ -141,7 +141,7 @@ export class KubernetesCredentials {
   }
 }
 
-/** client-node refuses plain HTTP by default. Allow it for a server on this machine (`kubectl proxy`, tests). */
+/** client-node rejects plain HTTP by default. Allow it for a server on this machine (`kubectl proxy`, tests). */
 export function allowLoopback(cluster: { readonly server: string; skipTLSVerify?: boolean }): void {
   const { protocol, hostname } = new URL(cluster.server);
   if (protocol === "http:" && ["127.0.0.1", "localhost", "[::1]"].includes(hostname)) cluster.skipTLSVerify = true;

@@ -84,6 +84,6 @@ test("a request times out even if the TLS handshake is never answered", async ()
   const asked = client.get("/it", { signal, timeoutMs: 1_000 }).catch((error: unknown) => error);
   await until(() => connections === 1);
   clock.moveTo(clock.now() + 1_000);
-  // undici would give up by itself after 10 s, so the answer must be there in this turn.
+  // undici would time out by itself after 10 s, so the result must be available in this iteration of the event loop.
   expect(await Promise.race([asked, nextTurn("still waiting")])).toMatchObject({ reason: "Timeout" });
 });

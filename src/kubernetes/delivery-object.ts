@@ -43,7 +43,7 @@ export function toDeliveryObject({ namespace, name, spec }: DeliveryDocument, wr
   };
 }
 
-/** The id of the installation that wrote the object; "" if it was a version that stored none. */
+/** The id of the installation that wrote the object; "" if it was written by a release that stored none. */
 export function getInstallationId({ metadata }: KubernetesObject): string {
   return metadata.labels?.[installationLabel] ?? "";
 }

@@ -18,7 +18,7 @@ function newStore(installation = new Installation("cluster"), shard = ""): Kuber
 const stored = () => (cluster().objects.find(kinds.delivery, identity)?.["spec"] as { streams: string[] } | undefined)?.streams;
 const isWrite = ({ verb }: { verb: string }) => verb === "create" || verb === "update" || verb === "delete";
 
-describe("a write whose answer was lost", () => {
+describe("a write whose response was lost", () => {
   test("is saved if reading back shows that it took effect, for create, replace and remove", async () => {
     const { faults } = cluster().api;
     const store = newStore();
@@ -92,7 +92,7 @@ describe("a save fails", () => {
     expect(requests.map(({ verb }) => verb)).toEqual(["create", "create", "create"]);
   });
 
-  test("after 10 s for the write and 10 s for reading back if the server does not answer", async () => {
+  test("after 10 s for the write and 10 s for reading back if the server does not respond", async () => {
     const { api, clock } = cluster();
     api.faults.add({ fault: { kind: "silence" } });
     const answer = newStore().save(say("1"), signal);
@@ -167,7 +167,7 @@ describe("the installation's id", () => {
     expect(stored()).toEqual(["1"]);
   });
 
-  test.each(["cut", "loseAnswer"] as const)("holds nothing up if adding it fails (%s)", async (kind) => {
+  test.each(["cut", "loseAnswer"] as const)("blocks nothing if adding it fails (%s)", async (kind) => {
     saveWithoutId();
     cluster().api.faults.add({ fault: { kind }, when: isWrite, times: 1 });
     const store = newStore();

@@ -20,7 +20,7 @@ export interface KubernetesDeliveryStoreOptions {
   readonly client: KubernetesClient;
   readonly shard: string;
   readonly installation: Installation;
-  /** Never the same twice: `crypto.randomUUID`. */
+  /** Returns a unique value each time, like `crypto.randomUUID`. */
   readonly nonce: () => string;
 }
 
@@ -29,15 +29,15 @@ interface Identity {
   readonly name: string;
 }
 
-/** The facts that this process knows of one stored Delivery. */
+/** The cached state of one stored Delivery. */
 interface CachedDelivery {
-  /** "" if the Delivery does not exist, as far as this process knows. */
+  /** "" if the Delivery did not exist when it was last read or written. */
   resourceVersion: string;
   /** Nonces of our writes with an unknown outcome. They may still take effect, and must not count as conflicts then. */
   readonly pendingNonces: Set<string>;
 }
 
-/** Several writes are open only while the API server is down. Above this limit, the oldest are forgotten. */
+/** Several writes are pending only while the API server is down. Above this limit, the oldest nonces are dropped. */
 const pendingWritesMax = 10;
 
 /**
@@ -68,8 +68,8 @@ export class KubernetesDeliveryStore implements DeliveryStore {
   }
 
   /**
-   * Gives the installation's id to Deliveries that lack it, because a backup may come before their next message. A failure does
-   * not hold up reporting: every save writes the id too.
+   * Labels Deliveries that do not have the installation's id, because a backup may be taken before their next message. A failure
+   * does not block reporting: every save writes the id too.
    */
   async #relabel(objects: readonly KubernetesObject[], signal: AbortSignal): Promise<void> {
     for (const object of objects.filter((it) => getInstallationId(it) !== this.#options.installation.id)) {
@@ -150,7 +150,7 @@ export class KubernetesDeliveryStore implements DeliveryStore {
 
   /**
    * Handles a 409. If the conflicting write was our own, with a lost response, saves again on top of it. This happens at most
-   * once, because `#record` clears the open writes.
+   * once, because `#record` clears the pending nonces.
    */
   async #handleConflict(document: DeliveryDocument, apiError: KubernetesError, signal: AbortSignal): Promise<SaveResult> {
     const stored = await this.#read(document, signal);
@@ -189,7 +189,7 @@ export class KubernetesDeliveryStore implements DeliveryStore {
     return { kind: "conflict", stored: this.#record(stored) };
   }
 
-  /** Reads the stored object; "gone" forgets what we knew of it. */
+  /** Reads the stored object. If it is "gone", the cached resourceVersion is cleared. */
   async #read(identity: Identity, signal: AbortSignal): Promise<KubernetesObject | "gone" | KubernetesError> {
     try {
       return await this.#options.client.get(toResourcePath(resources.deliveries, identity), { signal });

@@ -3,7 +3,7 @@ import type { KubernetesObject } from "./kubernetes-object.ts";
 
 /**
  * The id by which Signalman finds its own comments, check runs and deployments on GitHub. It is the uid of the cluster in which
- * the installation began. Every Delivery carries it, so it moves with them to a new cluster.
+ * Signalman was first installed. Every Delivery stores it, so it moves with them to a new cluster.
  */
 export class Installation {
   readonly #clusterUid: string;

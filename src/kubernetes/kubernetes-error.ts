@@ -1,15 +1,15 @@
-/** The facts about a request that failed. */
+/** The details of a failed request. */
 export interface KubernetesFailure {
   /** The HTTP status. 0 means no response, so it is unknown whether a write took effect. */
   readonly status: number;
   /**
-   * `reason` of the server's Status object ("NotFound", "Conflict", "Expired", …), or one of ours if no answer came: "Timeout",
-   * "Disconnected", "Aborted", "InvalidAnswer", "NoCredentials".
+   * `reason` of the server's Status object ("NotFound", "Conflict", "Expired", …), or one of ours if there was no response:
+   * "Timeout", "Disconnected", "Aborted", "InvalidAnswer", "NoCredentials".
    */
   readonly reason: string;
-  /** The server's message, or what happened; never a body as a whole, never a credential. */
+  /** The server's message, or a description of the failure. Never a whole response body, and never a credential. */
   readonly message: string;
-  /** How long the server asked us to wait before a retry; 0 if it did not ask. */
+  /** The server's Retry-After; 0 if it sent none. */
   readonly retryAfterMs?: number;
   /** The request tried to create an object in a namespace that is deleted or terminating. */
   readonly isNamespaceGone?: boolean;
@@ -49,7 +49,7 @@ export function nullIfNotFound(error: unknown): null {
   throw error;
 }
 
-/** The client throws nothing else, so any other error is a defect of Signalman. */
+/** The client throws nothing else, so any other error is a bug in Signalman. */
 export function asKubernetesError(error: unknown): KubernetesError {
   return error instanceof KubernetesError
     ? error

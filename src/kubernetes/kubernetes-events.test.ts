@@ -89,7 +89,7 @@ describe("a Kubernetes event", () => {
     expect(stored()[0]).toMatchObject({ note: "x Warning Forged [2J" });
   });
 
-  test("that cannot be written says so, does not throw, and is retried at the next report", async () => {
+  test("that cannot be written returns a failure, does not throw, and is retried at the next report", async () => {
     const events = newEvents();
     cluster().api.faults.add({ fault: { kind: "status", code: 403, reason: "Forbidden", message: "no" }, times: 1 });
     expect(await events.write(warning, signal)).toBe("failed");

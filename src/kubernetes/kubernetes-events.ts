@@ -8,13 +8,13 @@ import type { KubernetesClient } from "./client.ts";
 import { toResourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";
 
-/** events.k8s.io/v1 refuses longer notes. */
+/** events.k8s.io/v1 rejects longer notes. */
 const kubernetesEventNoteBytesMax = 1_024;
 /** The API server deletes events after an hour. An identical event is not written again before that. */
 const kubernetesEventRepeatMs = 3_600_000;
 const eventsCachedMax = 1_000;
 
-/** Something about a Notification that `kubectl describe` should show. */
+/** An event about a Notification that `kubectl describe` should show. */
 export interface KubernetesEventInput {
   readonly notification: NotificationIdentity;
   /** Set if the event is shown on this GitRepo or HelmOp instead. */
@@ -32,7 +32,7 @@ export interface KubernetesEventInput {
 export interface KubernetesEventsOptions {
   readonly client: KubernetesClient;
   readonly clock: Clock;
-  /** Which process this is, for `reportingInstance`: the pod's name. */
+  /** Identifies this process in `reportingInstance`: the Pod's name. */
   readonly instance: string;
   /** Returns a unique suffix for each event's name. */
   readonly nonce: () => string;

@@ -5,7 +5,9 @@ import type { KubernetesObject } from "./kubernetes-object.ts";
  */
 const readGapMaxMs = 10_000;
 
-/** The holder's `--agent-checkin-interval`, so that `status` and `explain` call the same clusters silent as its messages do. */
+/**
+ * The holder's `--agent-checkin-interval`, so that `status` and `explain` count the same clusters as offline as its messages do.
+ */
 export const checkinAnnotation = "signalman.dev/agent-checkin-interval-ms";
 
 /** There is one Lease for each shard, in Signalman's own namespace. */
@@ -13,7 +15,7 @@ export function getLeaseName(shard: string): string {
   return shard === "" ? "signalman" : `signalman-shard-${shard}`;
 }
 
-/** coordination.k8s.io/v1 Lease, as far as the election reads it. */
+/** The fields of a coordination.k8s.io/v1 Lease that the election reads. */
 export interface LeaseObject extends KubernetesObject {
   readonly apiVersion?: "coordination.k8s.io/v1";
   readonly spec?: LeaseSpec;
@@ -28,7 +30,7 @@ interface LeaseSpec {
   readonly leaseTransitions?: number;
 }
 
-/** A lease as we saw it, and when we saw it change last, by our own clock. */
+/** The Lease as last read, and the time of its last observed change by our own clock. */
 export interface ObservedLease {
   readonly resourceVersion: string;
   readonly holder: string;
@@ -38,14 +40,13 @@ export interface ObservedLease {
   readonly lastReadMs: number;
 }
 
-/** Stands for the resourceVersion of a Lease that was deleted. */
+/** The placeholder resourceVersion of a deleted Lease. */
 const deletedVersion = "";
 
 /**
  * Updates our view of the Lease. `stored` was requested at `requestedMs` and received at `nowMs`; null means that there is no
  * Lease.
- *
- * A deleted Lease stays with its holder for its full duration, counted from when we found it missing. The holder does not know of
+ * A deleted Lease stays with its holder for its full duration, counted from when we found it missing. The holder has not noticed
  * the deletion yet, and may have renewed since our last read. After a gap in our reads the count restarts, because another Lease
  * may have been created and deleted meanwhile.
  */
@@ -80,7 +81,7 @@ interface LeaseHolder {
   readonly annotations?: Readonly<Record<string, string>> | undefined;
 }
 
-/** The lease as we want it: taken or renewed by us. Replaces exactly what was read. */
+/** The desired Lease: acquired or renewed by us. It keeps the resourceVersion of `stored`, so it replaces only that version. */
 export function buildLeaseObject(stored: LeaseObject | null, holder: LeaseHolder): unknown {
   const { namespace, name, identity, durationMs, nowMs, annotations } = holder;
   // MicroTime: six digits.

@@ -8,7 +8,8 @@ import { toResourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";
 
 /**
- * The Lease, with client-go's defaults. A holder that does not renew it within the duration loses it, and stops before that.
+ * client-go's defaults. A holder loses the Lease if it does not renew it within the duration, and stops work at the earlier renew
+ * deadline.
  */
 export const leaseDurationMs = 15_000;
 export const leaseRenewDeadlineMs = 10_000;
@@ -33,7 +34,7 @@ export interface LeaseOptions {
   readonly name: string;
   /** Unique to this process: the host name and a random part. */
   readonly identity: string;
-  /** What the holder tells the Lease's readers. */
+  /** Information from the holder for those who read the Lease. */
   readonly annotations?: Readonly<Record<string, string>>;
   /** Called when we acquire the Lease. We may write and send only until it is lost, which aborts `held`. */
   readonly onAcquired: (held: AbortSignal) => void;

@@ -13,7 +13,7 @@ function decode(chunks: readonly Buffer[], lineBytesMax = 1_000): { lines: strin
   return told;
 }
 
-test("lines are the same however the bytes are cut", () => {
+test("lines are the same however the bytes are split into chunks", () => {
   assert(
     property(array(string({ unit: "grapheme" })), integer({ min: 1, max: 9 }), (texts, size) => {
       const lines = texts.map((text) => text.replaceAll(/[\r\n]/g, "")).filter((line) => line !== "");

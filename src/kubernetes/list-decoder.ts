@@ -9,7 +9,7 @@ const closeBracket = 0x5d;
 
 export interface ListDecoderOptions {
   readonly itemBytesMax: number;
-  /** Each item's JSON text, in order, as soon as its last byte is there. */
+  /** Called with each item's JSON text, in order, as soon as its last byte has arrived. */
   readonly onItem: (json: string) => void;
   /** Called once for each item above `itemBytesMax`. The item is dropped. */
   readonly onOversized: () => void;
@@ -90,13 +90,13 @@ export class ListDecoder {
     return this.#isInItems && this.#depth === itemDepth;
   }
 
-  /** True if an item or the items end. */
+  /** True if an item or the `items` array ends. */
   #close(): boolean {
     this.#depth -= 1;
     return this.#isInItems && this.#depth < itemDepth && this.#depth >= itemDepth - 2;
   }
 
-  /** Cuts before an item's brace, or behind the bracket of `items`; returns where the new part begins. */
+  /** Splits before an item's brace, or after the bracket of `items`. Returns the index at which the new part begins. */
   #beginPart(chunk: Buffer, { from, index }: { from: number; index: number }): number {
     if (this.#depth === itemDepth) return index - 1;
     this.#envelope.push(chunk.subarray(from, index));

@@ -12,10 +12,7 @@ interface Collection {
   readonly onItem: (object: unknown) => void;
 }
 
-/**
- * Reads a collection once, page by page. Throws KubernetesError; its reason is "KindMissing" if the cluster does not know the
- * kind.
- */
+/** Reads a collection once, page by page. Throws KubernetesError; its reason is "KindMissing" if the kind is not installed. */
 export async function listEach(
   client: KubernetesClient,
   { resource, namespace = "", labelSelector, onItem }: Collection,

@@ -2,8 +2,9 @@ import { buildSourceSelector } from "../core/fleet/helm-op.ts";
 import type { FleetObjectKind } from "../core/fleet/record.ts";
 
 /**
- * Where to list a kind for the GitRepos of one namespace, or for the one with `name`. The namespace "" narrows nothing.
- * BundleDeployments are in their clusters' namespaces, and a cluster may be in any namespace (BundleNamespaceMapping).
+ * The namespace and label selector with which to list a kind for the GitRepos of one namespace, or for the one with `name`. The
+ * namespace "" means no restriction. BundleDeployments are in their clusters' namespaces, and a cluster may be in any namespace
+ * (BundleNamespaceMapping).
  */
 export function getListScope(
   kind: FleetObjectKind,

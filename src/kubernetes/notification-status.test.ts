@@ -50,7 +50,7 @@ function newWriter(): NotificationStatusWriter {
 }
 
 describe("a Notification's status", () => {
-  test("says that it is valid and delivers, with streams and the last sent time", async () => {
+  test("shows that it is valid and delivering, with streams and the last sent time", async () => {
     expect(await newWriter().write(good, signal)).toBe("written");
     const told = { status: "True", lastTransitionTime: "2026-11-23T12:00:00Z", observedGeneration: 3, message: "" };
     expect(status()).toEqual({

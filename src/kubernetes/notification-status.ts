@@ -20,7 +20,7 @@ import { mergeShardStatuses, type ShardStatus, type ShardStatuses } from "./shar
 const statusWritesMax = 4;
 /** In bytes. A larger spec is not saved, because the object must fit into etcd with its spec, this copy and kubectl's copy. */
 const savedSpecMax = 256 * 1024;
-/** Notifications whose status is remembered, at a few KB each; one that was forgotten is read before it is written. */
+/** The number of cached statuses, at a few KB each. An evicted status is read again before it is written. */
 const statusesCachedMax = 1_000;
 
 export interface StatusCondition {
@@ -46,16 +46,15 @@ export interface NotificationStatus {
   readonly shards?: ShardStatuses;
 }
 
-/** The result of a write. `gone`: the Notification is not there any more. */
+/** The result of a write. `gone`: the Notification was deleted. */
 export type StatusWriteResult = "written" | "unchanged" | "gone";
 
 const reasonFormat = /^[A-Za-z](?:[A-Za-z0-9_,:]*[A-Za-z0-9_])?$/;
 
 /**
- * Writes the status of a Notification. `Ready` says whether it is valid, `Delivering` whether its messages arrive. An unchanged
+ * Writes the status of a Notification. `Ready` shows whether it is valid, `Delivering` whether its messages arrive. An unchanged
  * status is not written, and a condition keeps its `lastTransitionTime` until its status changes. The caller must limit the rate
  * of calls.
- *
  * Each shard writes its own part and the combined status. Each write is conditional on the resourceVersion, so a shard that lags
  * cannot set `lastValid` or `lastSentTime` back.
  */
@@ -172,7 +171,7 @@ function buildShardStatus(
   };
 }
 
-/** The parts of other shards. A status without parts was written by the unsharded process before it knew of other shards. */
+/** The parts of other shards. A status without parts was written by the unsharded process before any other shard wrote. */
 function getOtherShards({ before, shard }: WriteContext): ShardStatuses {
   if (before.shards !== undefined) return Object.fromEntries(Object.entries(before.shards).filter(([name]) => name !== shard));
   if (shard === "" || before.streams === undefined) return {};
@@ -229,7 +228,7 @@ function getDeliveringState(
   return { type: "Delivering", status: "False", reason, message };
 }
 
-/** The API server refuses reasons of another form. */
+/** The API server rejects reasons of any other format. */
 function toValidReason(reason: string): string {
   return reasonFormat.test(reason) ? reason : "Unknown";
 }

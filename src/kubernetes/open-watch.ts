@@ -19,8 +19,8 @@ export interface OpenWatchOptions {
 }
 
 /**
- * The lifetime of one watch. It ends when a list is due, or after too long without data, because a half-open connection stays
- * silent for ever. Call `release` afterwards.
+ * The lifetime of one watch. It ends when a list is due, or after too long without data, because a half-open connection never
+ * reports an error. Call `release` afterwards.
  */
 export class OpenWatch {
   /** Why the watch ended: "server", unless this class ended it. */
@@ -66,7 +66,9 @@ export class OpenWatch {
     this.#hasResponse = true;
   }
 
-  /** Ends the watch so that another follows at once. A slow server is given the time to answer first. */
+  /**
+   * Ends the watch so that another is opened immediately. Does nothing until the server has responded, because it may be slow.
+   */
   reopen(): void {
     if (this.#hasResponse) this.#finish("reopened");
   }

@@ -7,12 +7,15 @@ import { gunzipText } from "./packed-cells.ts";
 import { serializeRollouts, deserializeRollouts } from "./packed-rollouts.ts";
 import { bundleNamesSchema, rolloutHistorySpecSchema } from "./rollout-history-schema.ts";
 
-/*
- * The text of `spec.bundles` is the JSON `[clusters, bundles]`, compressed with gzip, in base64. A bundle names its clusters by their
- * places in the first list. Its rollouts are the JSON of packed-rollouts.ts as a text, which is parsed only when they are read.
+/**
+ * The text of `spec.bundles` is the JSON `[clusters, bundles]`, compressed with gzip, in base64. A bundle refers to its clusters
+ * by their indexes in the first list. Its rollouts are the JSON of packed-rollouts.ts as a string, which is parsed only when they
+ * are read.
  */
 
-/** With the rest of a history, this stays below etcd's limit of 1.5 MB. 1,500 bundles without a past take a seventh of it. */
+/**
+ * With the rest of a history, this stays below etcd's limit of 1.5 MB. 1,500 bundles without past rollouts use a seventh of it.
+ */
 const packedLengthMax = 700_000;
 const unpackedBytesMax = 16_777_216;
 
@@ -45,7 +48,7 @@ const packedSchema = z.tuple([
   ),
 ]);
 
-/** undefined if they do not fit. Readers then say that the bundles are not listed. */
+/** undefined if they do not fit. Readers then report that the bundles are not listed. */
 export function packBundleHistories(bundles: readonly BundleHistory[]): string | undefined {
   const clusterIndexes = new Map<string, number>();
   const getClusterIndex = (cluster: HistoryCluster) => {
@@ -62,7 +65,7 @@ export function packBundleHistories(bundles: readonly BundleHistory[]): string |
   return json.length <= unpackedBytesMax && packed.length <= packedLengthMax ? packed : undefined;
 }
 
-/** undefined if the text is not one of `packBundleHistories`, for example after a manual edit. */
+/** undefined if the text was not produced by `packBundleHistories`, for example after a manual edit. */
 export function unpackBundleHistories(packed: string): readonly BundleHistory[] | undefined {
   try {
     const [clusters, rows] = packedSchema.parse(JSON.parse(gunzipText(packed, unpackedBytesMax)));

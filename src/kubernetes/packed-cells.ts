@@ -16,7 +16,7 @@ export function asText(value: unknown): string {
   return typeof value === "string" ? value : throwInvalidCell();
 }
 
-/** A count or a time. No date can be made of a greater number. */
+/** A count or a time. The maximum is the greatest value that Date accepts. */
 export function asCount(value: unknown): number {
   return typeof value === "number" && value >= 0 && value <= 8.64e15 ? value : throwInvalidCell();
 }
@@ -25,7 +25,7 @@ export function throwInvalidCell(): never {
   throw new Error("the compressed rollouts are invalid");
 }
 
-/** "" if the text is no gzip in base64, or unpacks to more than `bytesMax`. */
+/** "" if the text is not gzip in base64, or unpacks to more than `bytesMax`. */
 export function gunzipText(packed: string, bytesMax: number): string {
   try {
     return gunzipSync(Buffer.from(packed, "base64"), { maxOutputLength: bytesMax }).toString();

@@ -20,7 +20,7 @@ const push = {
   url: `https://example.com/commit/${sampleCommit(7)}`,
 };
 
-/** Does not compile if a rollout gets a field that is not tried here. */
+/** Does not compile if a rollout gets a field that is not tested here. */
 const whole: Required<PastRollout> = {
   ...samplePastRollout(9),
   title: '"}], <b>\u2028',
@@ -49,7 +49,7 @@ const whole: Required<PastRollout> = {
   changes: { added: [{ name: "web" }], changed: [], removed: [bundle], addedCount: 11, changedCount: 0, removedCount: 1 },
 };
 
-test("every field comes back", () => {
+test("every field survives a round trip", () => {
   const bare = samplePastRollout(3, {
     outcome: "deploying",
     commitUrl: "",
@@ -61,7 +61,7 @@ test("every field comes back", () => {
   expect(unpackRollouts(packRollouts(rollouts)).rollouts).toEqual(rollouts);
 });
 
-test("`by` is stored only with values that earlier versions know, because they lose all rollouts over any other", () => {
+test("`by` is stored only with values that earlier versions accept, because any other value makes them drop all rollouts", () => {
   const stored = gunzipSync(Buffer.from(packRollouts([{ ...whole, pushesTakenAway: undefined }]), "base64")).toString();
   expect(stored.match(/(?<="by":")\w+/g)).toEqual(["rollback", "revert", "rewrite", "revert", "revert"]);
 });

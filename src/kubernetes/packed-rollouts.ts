@@ -14,13 +14,13 @@ import type { BundleChange, RolloutChanges } from "../core/verdict/bundles/bundl
 import { type PackedRow, asCount, gunzipText, readOptional, throwInvalidCell, asRow, asText } from "./packed-cells.ts";
 import { rareFieldsSchema, toStoredTakenAway } from "./rollout-history-schema.ts";
 
-/*
- * The text of `spec.rollouts` is the JSON `[stems, rows, errorsRead]`, compressed with gzip, in base64. A search for a pull request may
- * read 50,000 rollouts, and rows without field names and repeated addresses take half the time. A new field goes at the end of
- * its row, or among the rare fields, so that an earlier version can still read the rest.
+/**
+ * The text of `spec.rollouts` is the JSON `[urlPrefixes, rows, errorsRead]`, compressed with gzip, in base64. A search for a pull
+ * request may read 50,000 rollouts, and rows without field names and repeated URLs take half the time. A new field goes at the
+ * end of its row, or among the rare fields, so that an earlier version can still read the rest.
  */
 
-/** Far above what Signalman writes (core/history/trim-history.ts). A small text must not unpack to any size. */
+/** Far above what Signalman writes (core/history/trim-history.ts). It protects against a decompression bomb. */
 const unpackedBytesMax = 4_194_304;
 
 export function packRollouts(rollouts: readonly PastRollout[]): string {
@@ -29,7 +29,7 @@ export function packRollouts(rollouts: readonly PastRollout[]): string {
 
 export function serializeRollouts(rollouts: readonly PastRollout[]): string {
   const urlPrefixes: string[] = [];
-  // An address that has the expected end is stored as the place of its beginning among the stems.
+  // A URL that has the expected suffix is stored as the index of its prefix in `urlPrefixes`.
   const packUrl = (url: string, suffix: string) => {
     if (!url.endsWith(suffix)) return url;
     const prefix = url.slice(0, url.length - suffix.length);
@@ -68,7 +68,7 @@ export function serializeRollouts(rollouts: readonly PastRollout[]): string {
       it.author,
       packUrl(it.url, it.commit),
     ];
-    // The last change is nearly always among the rollout's own landings, and is then stored as its place there.
+    // The last change is nearly always one of the rollout's own landings, and is then stored as its index among them.
     const landingIndex = listLandings(rollout).findIndex((it) => isSameValue(it, lastChange));
     const last = landingIndex === -1 ? lastChange && [...toPushRow(lastChange), lastChange.number] : landingIndex;
     return [...row, rare, pushes?.map(toPushRow), last, versions?.map((it) => [it.kind, it.name, it.version, ...toFlagCell(it)])];
@@ -110,11 +110,11 @@ function toChangesRow({ addedCount, changedCount, removedCount, added, changed, 
 
 export interface UnpackedRollouts {
   readonly rollouts: readonly PastRollout[];
-  /** False if an earlier version wrote the history, with errors as Fleet wrote them. */
+  /** False if an earlier version wrote the history, with Fleet's raw errors. */
   readonly errorsRead: boolean;
 }
 
-/** Returns no rollouts if the text is not one of `packRollouts`, for example after a manual edit. */
+/** Returns no rollouts if the text was not produced by `packRollouts`, for example after a manual edit. */
 export function unpackRollouts(packed: string): UnpackedRollouts {
   return deserializeRollouts(gunzipText(packed, unpackedBytesMax));
 }

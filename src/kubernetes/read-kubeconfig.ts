@@ -36,7 +36,7 @@ function listExistingFiles(path: string): readonly string[] {
   return present.length > 0 ? present : paths.slice(0, 1);
 }
 
-/** client-node refuses to merge files that define the same name, but many clusters and users are named `default`. */
+/** client-node throws when it merges files that define the same name, but many clusters and users are named `default`. */
 function merge(config: KubeConfig, part: KubeConfig): void {
   const isNew = (existing: readonly { readonly name: string }[]) => (it: { readonly name: string }) =>
     !existing.some(({ name }) => name === it.name);

@@ -15,10 +15,10 @@ import { toObjectKey } from "../core/fleet/record-key.ts";
 import { projectCluster } from "../core/fleet/project-cluster.ts";
 import { checkinAnnotation } from "./lease-object.ts";
 
-/** An answer from the history does not wait longer for what only adds to it. */
+/** These reads only supplement the history, so a result does not wait longer for them. */
 const optionalReadTimeoutMs = 3_000;
 
-/** Fleet's counts of the GitRepos and HelmOps of a namespace ("" for all). Never rejects: what cannot be read is left out. */
+/** Fleet's counts of the GitRepos and HelmOps of a namespace ("" for all). Never rejects: what cannot be read is omitted. */
 export async function listFleetCounts(
   client: KubernetesClient,
   namespace: string,
@@ -56,7 +56,7 @@ export async function listFleetCounts(
   return counts;
 }
 
-/** Fleet leaves `Stalled` after a poll that failed, until the next commit. So that counts only beside a failed Job. */
+/** After a failed poll, Fleet keeps `Stalled` set until the next commit. So it counts only if the Job has failed too. */
 function getFleetErrors({
   gitPolling,
   gitJobStatus,
@@ -94,7 +94,7 @@ export async function listCheckins(
   return checkins;
 }
 
-/** What a Lease says of the process that holds it. */
+/** The information in a Lease about the process that holds it. */
 export interface LeaseInfo {
   /** null if there is no Lease. */
   readonly renewedMs: number | null;

@@ -2,7 +2,7 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import type { KubernetesMetadata } from "./kubernetes-object.ts";
 import type { ReflectorStats } from "./reflector-stats.ts";
 
-/** Changes found by a list that are passed on in one turn of the event loop. */
+/** The number of changes from a list that are reported in one iteration of the event loop. */
 const changesPerTickMax = 500;
 
 /** A change of one object. An object that is recreated with the same name is a new object: remove, then put. */

@@ -7,7 +7,7 @@ const requestsOf = (verb: string) => cluster().api.requests.filter((request) => 
 const watchIsOpen = () => until(() => cluster().api.faults.openWatches === 1);
 const pass = (ms: number) => cluster().clock.moveTo(cluster().clock.now() + ms);
 
-describe("when the API server refuses requests, the reflector", () => {
+describe("when the API server rejects requests, the reflector", () => {
   const answer = (code: number) => ({ kind: "status", code, reason: "InternalError", message: "broken" }) as const;
 
   test("keeps retrying, with doubling pauses of at most 30 s", async () => {

@@ -132,7 +132,7 @@ test("malformed objects and events are counted and skipped", async () => {
   });
 });
 
-test("an object of more than 8 MiB is left out with one report, in a list and in a watch", async () => {
+test("an object of more than 8 MiB is skipped with one report, in a list and in a watch", async () => {
   const large = { ...object("large", 6), spec: "x".repeat(9_000_000) };
   const server = await serving({
     lists: [listOf("10", [object("a", 5), large, object("b", 7)])],

@@ -1,4 +1,4 @@
-/** Counts of what a reflector has seen, for metrics and tests. Counters only grow. */
+/** A reflector's counters, for metrics and tests. They only grow. */
 export class ReflectorStats {
   /** Lists that were read to their end. */
   lists = 0;

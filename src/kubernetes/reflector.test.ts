@@ -42,12 +42,12 @@ describe("a watch that ends", () => {
     });
   });
 
-  test("because it fell silent (half-open) is given up within two minutes, and nothing is lost", async () => {
+  test("because no data arrives (half-open) is closed within two minutes, and nothing is lost", async () => {
     const { objects, api } = cluster();
     await reflecting(cluster(), async ({ reflector, told }) => {
       await reflector.synced;
       await watchIsOpen();
-      // The silence is measured from the last event that the reflector received.
+      // The idle time is measured from the last event that the reflector received.
       writeBundle(objects, "heard");
       await until(() => told.length === 1);
       api.faults.silenceWatches();
@@ -101,7 +101,7 @@ describe("a watch that ends", () => {
 });
 
 describe("a list", () => {
-  test("that is not answered is given up after a minute and tried again", async () => {
+  test("that gets no response times out after a minute and is retried", async () => {
     const { api, clock } = cluster();
     api.faults.add({ fault: { kind: "silence" }, times: 1 });
     await reflecting(cluster(), async ({ reflector, problems }) => {
@@ -172,7 +172,7 @@ describe("a list", () => {
 });
 
 describe("a callback that throws", () => {
-  test("does not block other changes, and the next list reports the refused change again", async () => {
+  test("does not block other changes, and the next list reports the failed change again", async () => {
     const { objects, clock, api } = cluster();
     for (const name of ["a", "b"]) writeBundle(objects, name);
     let refusals = 1;
@@ -200,7 +200,7 @@ describe("a callback that throws", () => {
     );
   });
 
-  test("in a projection leaves out that one object", async () => {
+  test("in a projection skips only that object", async () => {
     const { objects } = cluster();
     for (const name of ["a", "bad", "c"]) writeBundle(objects, name);
     await reflecting(

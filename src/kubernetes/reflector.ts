@@ -42,7 +42,7 @@ export interface ReflectorProblem {
   readonly message: string;
 }
 
-/** Failed watches in a row after which a list is made: the server may have gone back in time (a restored backup). */
+/** After this many consecutive failed watches, list again: the server may have an older state (a restored backup). */
 const watchFailuresMax = 3;
 const objectErrorsMax = 100;
 
@@ -91,12 +91,12 @@ export class Reflector<Record> {
     this.#ended = this.#run();
   }
 
-  /** How many objects are known. */
+  /** The number of tracked objects. */
   get size(): number {
     return this.#objects.size;
   }
 
-  /** Opens the watch again, to learn whether a quiet server is still there (`stats.lastDataMs`). */
+  /** Reopens the watch, to check whether an idle server is still reachable (`stats.lastDataMs`). */
   reopen(): void {
     this.#open?.reopen();
   }
@@ -139,7 +139,7 @@ export class Reflector<Record> {
 
   /**
    * Checks the watch with a list. If the list fails, the watch resumes from its last version and the check is postponed. Rejects
-   * if the server answers that the version has expired.
+   * if the server reports that the version has expired.
    */
   async #check(): Promise<void> {
     try {
@@ -179,7 +179,7 @@ export class Reflector<Record> {
     return ms * (0.8 + this.#options.random() * 0.4);
   }
 
-  /** Rejects if the server refused or the connection was cut; resolves for every other end. */
+  /** Rejects if the server returned an error or the connection was lost; resolves if the watch ended in any other way. */
   async #watch(): Promise<void> {
     const { client, clock, path, random } = this.#options;
     const watch = new OpenWatch({ clock, random, parent: this.#stopping.signal, endMs: this.#listDueMs });
@@ -253,7 +253,7 @@ export class Reflector<Record> {
     this.#callSafely(() => this.#options.onProblem(problem));
   }
 
-  /** Reports each defect once, because it would repeat with every version of the object. */
+  /** Reports each error once, because it would repeat with every version of the object. */
   #reportObjectError(code: ReflectorProblem["code"], message: string): void {
     const text = `${code} ${message}`;
     if (this.#objectErrors.has(text)) return;
@@ -278,7 +278,6 @@ function isExpired({ status, reason }: KubernetesError): boolean {
   return status === 410 || reason === "Expired" || reason === "Gone";
 }
 
-/** The remedy for a refusal. */
 function getRemedy(status: number): string {
   if (status === 401) return " Check the token or certificate of the kubeconfig or ServiceAccount.";
   if (status === 403) return " Grant get, list and watch to Signalman's ServiceAccount.";

@@ -8,7 +8,7 @@ import { fleetKinds } from "./watch-fleet.ts";
 
 type Client = Pick<KubernetesClient, "get" | "list" | "create">;
 
-/** The problems that keep a replica from its work, each as a sentence with its remedy. */
+/** The problems that prevent a replica from working, each as a sentence with its remedy. */
 export interface RequirementsResult {
   /** Missing kinds and permissions. An administrator must fix these. */
   readonly unmet: readonly string[];
@@ -25,7 +25,7 @@ const requiredKinds: readonly KubernetesResource[] = [
   resources.deliveries,
 ];
 
-/** One permission. Its namespace is "" if it is needed in all. */
+/** An RBAC permission. Its namespace is "" if it is needed in all namespaces. */
 export interface Permission {
   readonly verb: string;
   readonly resource: KubernetesResource;
@@ -122,7 +122,7 @@ async function catchKubernetesError(request: () => Promise<void>): Promise<Kuber
   }
 }
 
-/** The resources that may not be written, as far as the API server says so. */
+/** The write permissions that the API server explicitly denies. */
 async function findDeniedWrites(
   client: Client,
   { namespace, signal }: { namespace: string; signal: AbortSignal },
@@ -144,7 +144,7 @@ async function findDeniedWrites(
 
 const oldestMinor = 30;
 
-/** The server's version, such as v1.34.1; "" if it is not known. `warning` is "" unless that version is too old. */
+/** The server's version, such as v1.34.1; "" if it is unknown. `warning` is "" unless that version is too old. */
 export async function readKubernetesVersion(client: Client, signal: AbortSignal): Promise<{ version: string; warning: string }> {
   const response = await client.get("/version", { signal }).catch(() => ({}));
   const { major, minor, gitVersion } = response as { major?: unknown; minor?: unknown; gitVersion?: unknown };

@@ -13,7 +13,10 @@ interface Scope {
   readonly namespace?: string;
 }
 
-/** Reads the histories once. Throws KubernetesError: with status 403 without the right, with the reason "KindMissing" without the CRD. */
+/**
+ * Reads the histories once. Throws KubernetesError: with status 403 without the permission, with the reason "KindMissing" without
+ * the CRD.
+ */
 export async function listRolloutHistories(
   client: KubernetesClient,
   { namespace = "" }: Scope,
@@ -40,6 +43,6 @@ export function watchRolloutHistories({
 function toRolloutHistory(object: unknown): RolloutHistory | null {
   const stored = fromHistoryObject(object as KubernetesObject);
   const lease = (object as KubernetesObject).metadata.annotations?.[historyLeaseAnnotation];
-  // A copy would unpack the rollouts.
+  // Copying the object would call its getter, which unpacks the rollouts.
   return stored && Object.assign(toReaderHistory(stored), lease !== undefined && { lease });
 }

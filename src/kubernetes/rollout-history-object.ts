@@ -6,13 +6,13 @@ import { type UnpackedRollouts, packRollouts, unpackRollouts } from "./packed-ro
 import { rolloutHistorySpecSchema } from "./rollout-history-schema.ts";
 import { packBundleHistories, unpackBundleHistories } from "./packed-bundles.ts";
 
-/** These three let a list of metadata alone say which histories a shard must look at. */
+/** With these three, a metadata-only list shows which histories a shard must read. */
 export const historyShardLabel = "signalman.dev/shard";
 export const historyEndAnnotation = "signalman.dev/ended";
 export const historyGrantAnnotation = "signalman.dev/granted";
-/** NAMESPACE/NAME of the writer's Lease, which tells a reader whether anybody still writes. */
+/** NAMESPACE/NAME of the writer's Lease. Readers use it to check whether the history is still updated. */
 export const historyLeaseAnnotation = "signalman.dev/lease";
-/** A history without this has an earlier version's errors, which `kubectl get` shows until it is written again. */
+/** A history without this has an earlier version's raw errors, which `kubectl get` shows until it is written again. */
 export const errorsReadAnnotation = "signalman.dev/errors-read";
 
 /**
@@ -57,8 +57,8 @@ export function toHistoryObject(stored: StoredHistory, shard = "") {
 }
 
 /**
- * Reads an object; null if it is no history, for example after a manual edit. Its rollouts are unpacked when they are first read,
- * because a table of what runs needs none. If they cannot be unpacked, there are none.
+ * Reads an object; null if it is not a valid history, for example after a manual edit. Its rollouts are unpacked on first access,
+ * because the status table does not need them. If they cannot be unpacked, there are none.
  */
 export function fromHistoryObject({ metadata, spec }: Pick<KubernetesObject, "spec"> & WithMetadata): StoredHistory | null {
   const { data } = rolloutHistorySpecSchema.safeParse(spec);

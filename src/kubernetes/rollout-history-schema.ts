@@ -15,7 +15,7 @@ import { storedVersion } from "../core/fleet/stored-version.ts";
 import type { CauseFields } from "../core/message/sentences/cause-first.ts";
 
 const text = z.string();
-/** Bounded, because no date can be made of a greater number. */
+/** The maximum is the greatest value that Date accepts. */
 const time = z.number().min(0).max(8.64e15);
 const flag = z.literal(true).optional();
 
@@ -50,7 +50,7 @@ export const bundleNamesSchema = z.object({
     .describe("The name of the bundle's app. The stage is set only if it differs from the GitRepo's stage."),
 } satisfies Shape<BundleNames>);
 
-/** The fields of a history that stand in the object's metadata, or that only readers add. */
+/** The fields of a history that are stored in the object's metadata, or that only readers add. */
 type NotInSpec = "namespace" | "isGranted" | "lease" | "parent" | "isRetired" | "unreadyCause" | "isSkipped";
 
 /** The spec of a RolloutHistory. The fields are those of core/history/rollout-history.ts. */
@@ -127,7 +127,7 @@ export const rolloutHistorySpecSchema = z
 
 const pullRequest = z.object({ number: z.number(), title: text, url: text, mergeCommit: text, author: text.optional() });
 
-/** Earlier versions lose all rollouts over a `by` that they do not know, so a newer cause is in a field of its own. */
+/** Earlier versions drop all rollouts if a `by` has an unknown value, so newer causes are stored in a separate field. */
 const takenAway = pullRequest
   .extend({
     by: z.enum(["rollback", "revert", "rewrite"]),
@@ -140,7 +140,7 @@ export function toStoredTakenAway(it: RemovedPullRequest): z.input<typeof takenA
   return it.by === "overwrite" || it.by === "doubt" ? { ...it, by: "revert", cause: it.by } : { ...it, by: it.by };
 }
 
-/** The fields that most rollouts lack (packed-rollouts.ts). */
+/** The fields that most rollouts do not have (packed-rollouts.ts). */
 export const rareFieldsSchema = z.object({
   removedMs: time.optional(),
   wasFound: flag,

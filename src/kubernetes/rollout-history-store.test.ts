@@ -39,7 +39,7 @@ test("two writers that create and change one history at once lose nothing", asyn
   expect((await listed())[0]?.branch).toMatch(/^(ab|ba)(cd|dc)$/);
 });
 
-test("a history names the Lease of its writer, also after a move without news", async () => {
+test("a history names the Lease of its writer, also after a move without other changes", async () => {
   const storeOf = (lease: string, shard = "") => new KubernetesHistoryStore({ client: cluster().client, shard, lease });
   const leases = async () => (await listed()).map((it) => it.lease);
   await put({});
@@ -58,7 +58,7 @@ test("a write keeps the labels of others", async () => {
   });
 });
 
-test("an object that was edited by hand hides no other, and is written anew", async () => {
+test("a manually edited object does not hide other histories, and is rewritten", async () => {
   const { spec } = sampleHistoryObject();
   write(cluster().objects, kinds.rolloutHistory, { metadata: { namespace, name: "shop" }, spec: { gitRepo: 7 } });
   write(cluster().objects, kinds.rolloutHistory, { metadata: { namespace, name: "pay" }, spec: { ...spec, rollouts: "oops" } });
@@ -67,7 +67,7 @@ test("an object that was edited by hand hides no other, and is written anew", as
   expect(await listed()).toHaveLength(2);
 });
 
-test("an earlier version's errors are not shown, and the next sweep takes them out of the object", async () => {
+test("an earlier version's errors are not shown, and the next sweep removes them from the object", async () => {
   const error = 'ConfigMap "web" is invalid: metadata.labels: Invalid value: "zq7": must be no more than 63 characters';
   const cause = `1/1 clusters failed: c1: shop-web: ${error}`;
   const history = sampleHistory({ namespace });
@@ -90,7 +90,7 @@ test("an earlier version's errors are not shown, and the next sweep takes them o
   expect(await listed()).toEqual(shown);
 });
 
-test("a history that nobody keeps says nothing of what runs, until it is kept again", async () => {
+test("a history that is no longer updated does not report what runs, until it is updated again", async () => {
   await put({});
   await put({ gitRepo: "theirs" }, "eu");
   await newStore().sweep({ isKept: () => false, now: startMs }, signal);
@@ -99,7 +99,7 @@ test("a history that nobody keeps says nothing of what runs, until it is kept ag
   expect(await states()).toEqual(["shop deployed runs", "theirs deployed runs"]);
 });
 
-test("a sweep notes a grant that has come or gone, and changes nothing else", async () => {
+test("a sweep records a grant that was added or removed, and changes nothing else", async () => {
   await put({});
   for (const [isGranted, shown] of [
     [true, { isGranted: true }],
@@ -124,7 +124,7 @@ test("a history is deleted 30 days after its GitRepo or its destination, and no 
   expect(await namesAt(startMs + 30 * 86_400_000)).toEqual(["kept"]);
 });
 
-test("the history of all clusters together stays while those of its stages go on", async () => {
+test("the all-clusters history is kept while the histories of its stages are active", async () => {
   await put({ gitRepo: "divided" });
   for (const now of [startMs, startMs + 2 * endedHistoryRetentionMs])
     await newStore().sweep({ isKept: () => false, isContinued: () => true, now }, signal);

@@ -17,9 +17,9 @@ import {
   toHistoryObject,
 } from "./rollout-history-object.ts";
 
-/** Only another writer makes a conflict, and that is rare. After this many the stream's own retry takes over. */
+/** Only another writer causes a conflict, and that is rare. After this many attempts, the stream's own retry takes over. */
 const triesMax = 3;
-/** Metadata alone is small. */
+/** Pages can be large, because they contain only metadata. */
 const pageItemsMax = 500;
 
 type Change = (kept: StoredHistory | null) => StoredHistory | null;
@@ -30,16 +30,16 @@ interface Address {
 }
 
 interface SweepOptions {
-  /** True if a stream writes the history at this address, or has still to write its end. */
+  /** True if a stream writes the history at this address, or still has to write its final message. */
   readonly isKept: (address: Address) => boolean;
-  /** True if the history stays although it has ended, because it has the past of histories that go on. */
+  /** True if the history must be kept although it has ended, because it holds the earlier rollouts of active histories. */
   readonly isContinued?: (address: Address) => boolean;
   /** `Rule.isGranted` of that stream; undefined if no rule is known. */
   readonly isGranted?: (address: Address) => boolean | undefined;
   readonly now: number;
 }
 
-/** Remembers nothing: each write follows a read, and names the version that it replaces. So no write can undo another. */
+/** Has no cache: each write follows a read, and is conditional on the resourceVersion. So no write can undo another. */
 export class KubernetesHistoryStore implements HistoryStore {
   readonly #client: KubernetesClient;
   readonly #shard: string;
@@ -57,10 +57,12 @@ export class KubernetesHistoryStore implements HistoryStore {
   }
 
   /**
-   * Does what no message can: it marks the histories of this shard that nobody keeps any more, takes that mark from those that
-   * are kept again, notes a grant that has come or gone, and deletes those that ended long ago.
-   * It writes those of an earlier version again, without what their errors may quote of a Secret, and those that name another Lease.
-   * It looks at all of them, and then throws the first error.
+   * Maintains this shard's histories in ways that no message triggers:
+   * - Marks those that are no longer updated, and unmarks those that are updated again.
+   * - Records a grant that was added or removed.
+   * - Deletes those that ended long ago.
+   * - Rewrites those that name another Lease, and those of an earlier version, whose errors may quote a Secret.
+   * Processes all histories, and then throws the first error.
    */
   async sweep({ isKept, isContinued, isGranted, now }: SweepOptions, signal: AbortSignal): Promise<void> {
     const errors: unknown[] = [];
@@ -106,7 +108,7 @@ export class KubernetesHistoryStore implements HistoryStore {
         .get(toResourcePath(resources.rolloutHistories, address), { signal })
         .catch(nullIfNotFound);
       const before = stored && fromHistoryObject(stored);
-      // A history that has come from another shard must name this one's Lease, even if nothing else is new.
+      // A history that has moved from another shard must name this shard's Lease, even if nothing else has changed.
       const kept = change(before) ?? (stored?.metadata.annotations?.[historyLeaseAnnotation] === this.#lease ? null : before);
       try {
         if (kept !== null) await this.#write(kept, stored, signal);

@@ -54,7 +54,7 @@ describe("reading Secrets for many messages", () => {
     expect(await reader.read(url)).toBe("u");
   });
 
-  test("a Secret that is missing, or lacks the key, gives an error that says which", async () => {
+  test("a missing Secret and a missing key give different errors", async () => {
     const reader = newReader();
     await expect(reader.read(token)).rejects.toThrow("Secret default/hook does not exist");
     write(cluster().objects, kinds.secret, { metadata: { namespace: "default", name: "hook" } });
@@ -100,7 +100,7 @@ describe("a Secret without the label", () => {
     { data: { ...data, value: encoded("apiVersion: v1\nkind: Config\n") } },
     { type: "secret", data: { ...data, credential: encoded('{"users":[{"name":"host","user":{"token":"t"}}]}') } },
     { metadata: { ...metadata, ownerReferences: [owner] } },
-  ])("is refused with %j, until it is labelled", async (part) => {
+  ])("is rejected with %j, until it is labelled", async (part) => {
     write(cluster().objects, kinds.secret, { metadata, data, ...part });
     await expect(newReader().read(token)).rejects.toMatchObject({
       code: "SecretMissing",

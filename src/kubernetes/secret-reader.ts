@@ -27,8 +27,8 @@ export class SecretReader {
   }
 
   /**
-   * Reads one key of a Secret. Throws SecretMissingError if the Secret or the key does not exist, or if the policy refuses it, and
-   * KubernetesError for any other failure. No error contains a value.
+   * Reads one key of a Secret. Throws SecretMissingError if the Secret or the key does not exist, or if the policy forbids it,
+   * and KubernetesError for any other failure. No error contains a value.
    */
   async read(reference: SecretReference): Promise<string> {
     const secret = await this.#get(toResourcePath(resources.secrets, reference)).catch(nullIfNotFound);

@@ -10,7 +10,7 @@ async function cameRound(work: () => Promise<void>): Promise<boolean> {
   return isRound;
 }
 
-test("yields to the event loop only after the budget is spent", async () => {
+test("yields to the event loop only after the time slice has expired", async () => {
   const now = vi.spyOn(performance, "now").mockReturnValue(0);
   onTestFinished(() => now.mockRestore());
   const turn = new TimeSlice();

@@ -195,7 +195,7 @@ test("a Bundle's record has the versions of its files, and not the files", async
   });
 });
 
-test("the other kinds are listed after the Clusters, so that no error passes before its Cluster's templateValues are known", async () => {
+test("the other kinds are listed after the Clusters, so that no error is reported before its Cluster's templateValues are known", async () => {
   const { objects, api } = cluster();
   write(objects, kinds.cluster, { metadata: { namespace: "default", name: "oslo" }, spec: { templateValues: { pin: "zq7" } } });
   const labels = { ...labelsOf(""), "fleet.cattle.io/cluster-namespace": "default", "fleet.cattle.io/cluster": "oslo" };

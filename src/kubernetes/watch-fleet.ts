@@ -28,7 +28,7 @@ export interface WatchFleetOptions {
   readonly shard: string | null;
   /** Fleet's `agentCheckinInterval`, which is not in any watched object. */
   readonly checkinIntervalMs?: number;
-  /** Kinds that cannot be read here (missing-kinds.ts): they are not followed. */
+  /** Kinds that cannot be read here (missing-kinds.ts). They are not watched. */
   readonly unreadableKinds?: ReadonlyMap<FleetObjectKind, unknown>;
   readonly onFleetChange: (change: FleetChange) => void;
   readonly onNotificationChange: (change: NotificationChange) => void;
@@ -42,7 +42,7 @@ export interface FleetWatch {
   readonly synced: Promise<boolean>;
   /** By plural, for metrics. */
   readonly reflectors: readonly { readonly plural: string; readonly stats: ReflectorStats; readonly size: () => number }[];
-  /** Reports for which time the health and the check-ins of the clusters are known. Call it once `synced`. */
+  /** Reports the time interval for which the clusters' health and check-ins are known. Call it after `synced`. */
   trackWatchedInterval(options: Omit<WatchedIntervalOptions, "clock">): void;
   /** Stops reporting immediately. Resolves when no request is in flight. */
   stop(): Promise<void>;
@@ -76,7 +76,7 @@ const notificationKinds: Readonly<Record<NotificationIdentity["kind"], Kubernete
   ClusterNotification: resources.clusterNotifications,
 };
 
-/** `without`: what `missingKinds` found. */
+/** `excluded` is the result of `findMissingKinds`. */
 export function listFleetKinds(excluded: ReadonlyMap<FleetObjectKind, unknown> = new Map()): readonly NamedKind[] {
   const all = Object.entries(fleetKinds) as [FleetObjectKind, WatchedKind][];
   return all.filter(([kind]) => !excluded.has(kind)).map(([kind, watched]) => ({ kind, ...watched }));

@@ -15,7 +15,7 @@ async function passSeconds(count: number): Promise<void> {
   }
 }
 
-/** `span`: the last one reported, in seconds since the start. The 20th second is wanted. */
+/** `span`: the last reported interval, in seconds since the start. The interval should reach second 20. */
 async function following(work: (reflector: Reflector<string>, span: number[]) => Promise<void>): Promise<void> {
   await reflecting(cluster(), async ({ reflector, told }) => {
     await reflector.synced;
@@ -33,7 +33,7 @@ async function following(work: (reflector: Reflector<string>, span: number[]) =>
   });
 }
 
-test("a quiet watch counts only once the server has answered again, which is tried at the wanted time", async () => {
+test("an idle watch is reopened at the wanted time, and counts only once the server has responded", async () => {
   await following(async ({ stats }, span) => {
     await passSeconds(20);
     expect(span).toEqual([0, 0]);
@@ -44,7 +44,7 @@ test("a quiet watch counts only once the server has answered again, which is tri
   });
 });
 
-test.each(["cut", "gone"] as const)("the span begins anew after a watch that was %s", async (kind) => {
+test.each(["cut", "gone"] as const)("the interval restarts after a watch that was %s", async (kind) => {
   await following(async ({ stats }, span) => {
     const { api, objects } = cluster();
     api.faults.add({ fault: { kind }, times: 1 });

@@ -5,17 +5,17 @@ import type { Reflector } from "./reflector.ts";
 
 export interface WatchedIntervalOptions {
   readonly clock: Clock;
-  /** The time that the span should reach next; Infinity if nobody asks. */
+  /** The time that the interval should reach next; Infinity if none is needed. */
   readonly wantedMs: () => number;
   readonly onInterval: (interval: WatchedInterval) => void;
 }
 
-/** A new watch is answered before its missed events, or the error that they are lost. These get one such pause to arrive. */
+/** A new watch responds before it sends the missed events, or the error that they are lost. Wait this long for them to arrive. */
 const sampleMs = 1_000;
 
 /**
- * Reports the span that all the reflectors have watched, until `signal` ends. A half-open connection looks like a quiet one, so
- * the span ends where the server was last heard. If a later time is wanted, a quiet watch is opened again.
+ * Reports the time interval that all the reflectors have watched without a gap, until `signal` is aborted. A half-open connection
+ * looks like an idle one, so the interval ends when data last arrived. If a later time is needed, an idle watch is reopened.
  */
 export async function trackWatchedInterval(
   reflectors: readonly Pick<Reflector<unknown>, "stats" | "reopen">[],

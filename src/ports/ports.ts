@@ -4,7 +4,7 @@ import type { GitQueryResult } from "../core/git/query-result.ts";
 import type { Repository } from "../core/git/relation.ts";
 import type { HistoryIdentity, StoredHistory } from "../core/history/stored-history.ts";
 
-/** The answer of a git host (or of a recording's history) to one kind of question, or why there is none. */
+/** The result of one kind of query to a git host (or to a recording's history), or the reason why there is none. */
 export type HostQueryResult<Kind extends GitQueryResult["kind"]> = Extract<
   GitQueryResult,
   { kind: Kind | "commitNotKnown" | "noRepository" | "unavailable" }
@@ -12,26 +12,26 @@ export type HostQueryResult<Kind extends GitQueryResult["kind"]> = Extract<
 
 export interface HostQuery {
   readonly repository: Repository;
-  /** The namespace that alone gets the answer; absent if all namespaces share it. */
+  /** The only namespace that gets the result; absent if all namespaces share it. */
   readonly tenant?: string;
   /** The accounts other than Signalman's own that report on the repository. They are tried first. */
   readonly accounts?: readonly HostAccount[];
 }
 
-/** Questions to the host of a repository. Never throws: every failure is an answer. */
+/** Queries to the host of a repository. Never throws: every failure is returned as a result. */
 export interface RepositoryHost {
   /** The relation of `head` to `base` in git history. */
   relation(query: HostQuery & { base: string; head: string }, signal: AbortSignal): Promise<HostQueryResult<"relation">>;
   /** The head of a branch ("" = the default branch that Fleet uses, "master"). */
   branchHead(query: HostQuery & { branch: string; isRoutine?: boolean }, signal: AbortSignal): Promise<HostQueryResult<"head">>;
-  /** The pull requests and pushes that came in with base..head, with their files; base "" = with head alone. */
+  /** The pull requests and pushes in base..head, with their files. If `base` is "", only those of `head`. */
   pullRequests(
     query: HostQuery & { base: string; head: string; branch: string; withOriginals?: boolean },
     signal: AbortSignal,
   ): Promise<HostQueryResult<"pullRequests">>;
   /** A merged pull request, by its number. */
   pullRequest(query: HostQuery & { number: number }, signal: AbortSignal): Promise<HostQueryResult<"pullRequest">>;
-  /** The open pull requests from a branch. A recording cannot answer this question. */
+  /** The open pull requests from a branch. A recording does not support this query. */
   openPullRequests?(query: HostQuery & { branch: string }, signal: AbortSignal): Promise<HostQueryResult<"openPullRequests">>;
   /** Whether the repository has the commit. */
   commit?(query: HostQuery & { commit: string }, signal: AbortSignal): Promise<HostQueryResult<"commit">>;
@@ -59,8 +59,8 @@ export interface DeliveryStore {
 /** Stores RolloutHistories. */
 export interface HistoryStore {
   /**
-   * Reads the history at `location`, and stores what `change` makes of it; null leaves it as it is. If another writer comes
-   * between, `change` is called again. Throws KubernetesError.
+   * Reads the history at `location`, and stores what `change` returns; null leaves it unchanged. After a conflict with another
+   * writer, `change` is called again. Throws KubernetesError.
    */
   update(
     location: HistoryIdentity,

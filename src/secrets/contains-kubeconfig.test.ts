@@ -44,7 +44,7 @@ test.each([
   "kind: ConfigMap",
   '{"name": "bot", "user": "bot", "server": "chat.example.com", "token": "made-up"}',
   `-----BEGIN PRIVATE KEY-----\n${base64("made up ".repeat(40))}\n-----END PRIVATE KEY-----\n`,
-])("%j is no kubeconfig", (text) => {
+])("%j is not a kubeconfig", (text) => {
   expect(containsKubeconfig(Buffer.from(text))).toBe(false);
 });
 

@@ -5,7 +5,10 @@ const layersMax = 6;
 /** A Secret has at most 1 MiB, but compressed data can grow a thousandfold. */
 const unpackedBytesMax = 8 * 2 ** 20;
 
-/** Each row alone makes a kubeconfig. kubectl needs no `kind`, and it merges files that have only clusters or only users. */
+/**
+ * Any one of these sets identifies a kubeconfig. kubectl needs no `kind`, and it merges files that have only clusters or only
+ * users.
+ */
 const kubeconfigFieldSets = [
   ["clusters", "users"],
   ["clusters", "cluster", "server"],
@@ -14,7 +17,7 @@ const kubeconfigFieldSets = [
 ];
 
 /**
- * True if a value of a Secret is or contains a kubeconfig, also below base64 or gzip. It searches and does not parse, because a
+ * True if a value of a Secret is or contains a kubeconfig, even inside base64 or gzip. It searches and does not parse, because a
  * kubeconfig that is damaged, or is a string inside another document, still has its credentials.
  */
 export function containsKubeconfig(value: Buffer): boolean {
@@ -27,7 +30,9 @@ export function containsKubeconfig(value: Buffer): boolean {
   return false;
 }
 
-/** Without quotes and escapes, YAML, JSON and a string that holds either look alike. Without zero bytes, UTF-16 does too. */
+/**
+ * Without quotes and escapes, YAML, JSON and a string that contains either look the same. Without zero bytes, UTF-16 does too.
+ */
 function toPlainText(bytes: Buffer): string {
   return bytes
     .toString("latin1")

@@ -2,17 +2,16 @@ import type { SecretReference } from "../core/notification/rule.ts";
 
 /**
  * Why a Secret cannot be read.
- *
  * - absent, noKey: the Secret, or its key, does not exist.
- * - unlabelled: it lacks the label that the policy asks for.
- * - reserved: it holds a cluster's own credentials or values.
- * - outOfReach: Signalman's account may not read it.
+ * - unlabelled: it does not have the label that the policy requires.
+ * - reserved: it contains a cluster's own credentials or values.
+ * - outOfReach: Signalman's ServiceAccount may not read it.
  */
 export type SecretProblem = "absent" | "noKey" | "unlabelled" | "reserved" | "outOfReach";
 
 export interface SecretFinding {
   readonly problem: SecretProblem;
-  /** It follows the Secret's name, and ends with the remedy. */
+  /** The text that follows the Secret's name. It ends with the remedy. */
   readonly text: string;
 }
 

@@ -3,10 +3,10 @@ import { type ShellArgument, buildShellCommand } from "../core/text/shell-comman
 import { containsKubeconfig } from "./contains-kubeconfig.ts";
 import type { SecretFinding } from "./secret-missing-error.ts";
 
-/** Whoever may change a Secret offers it to Signalman by setting this label to "true". */
+/** Anyone who may edit a Secret can allow Signalman to use it by setting this label to "true". */
 export const secretLabel = "signalman.dev/secret";
 
-/** The types that Kubernetes, Fleet, Rancher, Cluster API and Helm keep for themselves. */
+/** The Secret types that Kubernetes, Fleet, Rancher, Cluster API and Helm reserve for themselves. */
 const reservedType =
   /^(?:kubernetes\.io\/service-account-token$|(?:[^/]*\.)?(?:bootstrap\.kubernetes\.io|cattle\.io|cluster\.x-k8s\.io|helm\.sh)\/)/;
 
@@ -36,7 +36,7 @@ export async function checkSecretPolicy(
     : null;
 }
 
-/** The arguments of kubectl with which the owner of a Secret offers it to Signalman. */
+/** The kubectl arguments with which the owner of a Secret allows Signalman to use it. */
 export function buildSecretLabelArgs({
   namespace,
   name,
@@ -47,7 +47,10 @@ export function buildSecretLabelArgs({
   return ["label", "secret", name, { "--namespace": namespace }, `${secretLabel}=true`, { "--overwrite": true }];
 }
 
-/** Rancher makes the Secret before Fleet's Cluster names it, and it can outlive that Cluster. No Cluster names Harvester's. */
+/**
+ * Rancher creates the Secret before Fleet's Cluster references it, and it can outlive that Cluster. No Cluster references
+ * Harvester's.
+ */
 function looksLikeKubeconfig({ metadata, data }: RawObject): boolean {
   const isClusterOwner = ({ kind, apiVersion }: RawObject) => kind === "Cluster" && reservedType.test(toName(apiVersion));
   if (toArray(toObject(metadata)["ownerReferences"]).some((it) => isClusterOwner(toObject(it)))) return true;

@@ -8,7 +8,7 @@ export interface SecretSource {
   readSecret(reference: SecretReference, signal: AbortSignal): Promise<string>;
 }
 
-/** Reads and validates Secrets. The methods throw UnusableSecretError, and the errors of `io.secret`. */
+/** Reads and validates Secrets. The methods throw UnusableSecretError, and any error of the `SecretSource`. */
 export class ValidatingSecretReader {
   readonly #io: SecretSource;
   readonly #signal: AbortSignal;
@@ -21,7 +21,7 @@ export class ValidatingSecretReader {
   }
 
   /**
-   * Reads a value and converts it with `convert`, which calls `reject` if the value is invalid. If Secrets are masked (`render`,
+   * Reads a value and passes it to `convert`, which calls `reject` if the value is invalid. If Secrets are masked (`render`,
    * `replay`), returns the mask without calling `convert`.
    */
   async read<Result>(

@@ -10,7 +10,10 @@ export interface TlsIdentity {
   readonly client: { readonly certificate: string; readonly key: string } | null;
 }
 
-/** Reads and checks the trusted CA and the client's identity. @throws UnusableSecretError, and any error of `io.secret`. */
+/**
+ * Reads and validates the trusted CA and the client's identity.
+ * @throws UnusableSecretError, and any error from reading a Secret.
+ */
 export async function readTlsIdentity({ ca, client }: WebhookTls, secrets: ValidatingSecretReader): Promise<TlsIdentity> {
   return {
     ca: ca === null ? null : await secrets.read(ca, validateCertificates),
@@ -32,7 +35,7 @@ async function readClientIdentity(
   return { certificate: certificatePem, key: keyPem };
 }
 
-/** One certificate or more, one after the other. */
+/** Accepts one or more concatenated PEM certificates. */
 export function validateCertificates(value: string, reject: (why: string) => never): string {
   const found = value.match(/-----BEGIN CERTIFICATE-----[\s\S]*?-----END CERTIFICATE-----/g) ?? [];
   const isValid = found.length > 0 && found.every((it) => tryParse(() => new X509Certificate(it)) !== null);

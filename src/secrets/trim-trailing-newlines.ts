@@ -1,4 +1,4 @@
-/** Removes trailing newlines. The files and commands that Secrets are created from often add one by accident. */
+/** The files and commands that Secrets are created from often add a newline by accident. */
 export function trimTrailingNewlines(text: string): string {
   return text.replace(/(?:\r?\n)+$/, "");
 }

@@ -2,7 +2,7 @@ import { isVersionText } from "../core/fleet/helm-op.ts";
 import { parsePullRequestUrl } from "../core/history/queries/change.ts";
 import type { ChangeQuery } from "../core/history/queries/find-changes.ts";
 
-/** `12`, `#12`, GitLab's `!12`, `acme/shop#12`, or the address of its page, with or without `https://`. */
+/** `12`, `#12`, GitLab's `!12`, `acme/shop#12`, or its URL, with or without `https://`. */
 export function parsePullRequest(input: string): ChangeQuery | null {
   const text = input.trim();
   const [, repository = "", number] = /^(?:([\w.~-]+(?:\/[\w.~-]+)*)?[#!])?(\d{1,10})$/.exec(text) ?? [];
@@ -14,7 +14,7 @@ export function parsePullRequest(input: string): ChangeQuery | null {
   throw new Error("is not a pull request. Use 12, '#12', acme/shop#12, or its URL.");
 }
 
-/** The beginning of a SHA, the address of a commit's page, or the version of a chart. */
+/** A SHA prefix, a commit URL, or a chart version. */
 export function parseCommitReference(input: string): ChangeQuery | null {
   const text = input.trim();
   const [, sha] = /^(?:\S+\/commits?\/)?([0-9a-f]{4,64})(?:[/?#]\S*)?$/i.exec(text) ?? [];

@@ -4,7 +4,7 @@ import type { Subcommand } from "./subcommands.ts";
 
 /** The subcommands that show the GitRepos of one namespace, or of all. */
 const listCommands: readonly Subcommand[] = ["doctor", "status", "history", "board"];
-/** The subcommands for which a namespace is that of GitRepos. For the other two, it is Signalman's own. */
+/** The subcommands whose namespace selects GitRepos. For `run` and `setup`, it is Signalman's own namespace. */
 const gitRepoCommands: readonly Subcommand[] = ["render", "send", "explain", "record", ...listCommands];
 const clusterCommands: readonly Subcommand[] = ["run", "setup", ...gitRepoCommands];
 const fileNamespaceHelp =

@@ -1,4 +1,4 @@
-/** Why a command may refuse to start. Stable; docs/reference/troubleshooting.md explains exactly these. */
+/** The reasons why a command may fail to start. They are stable, and docs/reference/troubleshooting.md explains each. */
 export const settingProblemCodes = [
   "InvalidSetting",
   "MissingSetting",

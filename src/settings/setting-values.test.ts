@@ -9,9 +9,12 @@ test.each([
   expect(parseProxy(text)).toBe(url);
 });
 
-test.each(["socks5://hunter2@proxy.example", "http://", "a b", "http://ann:%ffhunter2@proxy.example"])("no proxy: %s", (text) => {
-  expect(() => parseProxy(text)).toThrow(/^is not a valid proxy URL\. [^2]*$/);
-});
+test.each(["socks5://hunter2@proxy.example", "http://", "a b", "http://ann:%ffhunter2@proxy.example"])(
+  "an invalid proxy: %s",
+  (text) => {
+    expect(() => parseProxy(text)).toThrow(/^is not a valid proxy URL\. [^2]*$/);
+  },
+);
 
 test.each([
   ["team-a=acme/shop", { namespace: "team-a", repository: "acme/shop" }],
@@ -21,7 +24,7 @@ test.each([
 });
 
 test.each(["team-a", "team-a=shop", "=acme/shop", "Team=acme/shop", "a=b=acme/shop", "a=acme/shop;b", "a=acme/"])(
-  "no grant: %s",
+  "an invalid grant: %s",
   (text) => {
     expect(() => parseRepositoryGrant(text)).toThrow(
       "must have the format NAMESPACE=OWNER/NAME, such as team-a=acme/shop. * and ? are wildcards: team-a=acme/*.",
@@ -35,6 +38,6 @@ test("a duration within bounds", () => {
   expect(["1s", "15m", "1h"].map(withinAnHour)).toEqual([1_000, 900_000, 3_600_000]);
 });
 
-test.each(["", "15", "900ms", "2h", "-1m", "1.5h"])("no such duration: %s", (text) => {
+test.each(["", "15", "900ms", "2h", "-1m", "1.5h"])("an invalid duration: %s", (text) => {
   expect(() => withinAnHour(text)).toThrow("is not a duration from 1s to 1h, such as 15m or 1h30m.");
 });

@@ -34,7 +34,7 @@ export function parseName({ max }: { max: number }): (text: string) => string {
   };
 }
 
-/** `team=shop`, or several with commas between them, as kubectl takes them. */
+/** `team=shop`, or several separated by commas, as in kubectl. */
 export function parseLabels(text: string): readonly (readonly [key: string, value: string])[] {
   return text.split(",").map((label) => {
     const [, key, value] = /^([^\s=]+)=([^\s=]*)$/.exec(label.trim()) ?? [];
@@ -50,7 +50,7 @@ export function parseUrl(text: string): string {
   return text.replace(/\/+$/, "");
 }
 
-/** GitHub refuses a longer name for an App. */
+/** GitHub rejects a longer name for an App. */
 export const appNameMax = 34;
 
 export function parseAppName(text: string): string {
@@ -67,7 +67,7 @@ export function parseDurationWithin({ minMs, maxMs }: { minMs: number; maxMs: nu
   };
 }
 
-/** `fleet-default/shop`: a GitRepo; `fleet-default/helmop/shop`: a HelmOp. Without a namespace, that is "". */
+/** `fleet-default/shop`: a GitRepo; `fleet-default/helmop/shop`: a HelmOp. The namespace is "" if it is omitted. */
 export function parseGitRepoName(text: string): { readonly namespace: string; readonly name: string } | null {
   const named = parseFullOrBareName(text);
   if (named !== null) return named;

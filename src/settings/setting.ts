@@ -11,7 +11,7 @@ export interface Setting {
   readonly otherVariable?: string;
   /** The placeholder for the value in `--help`. A setting without one is a switch. */
   readonly placeholder?: string;
-  /** Reads the text of a value; throws an Error that says what is allowed. Without it, the value is the text. */
+  /** Parses a value, or throws an Error that describes what is allowed. If absent, the value is the text itself. */
   readonly parse?: (text: string) => unknown;
   /** True if the flag may be given several times, or the variable holds several, separated by commas. */
   readonly isList?: boolean;
@@ -21,7 +21,7 @@ export interface Setting {
   readonly usedBy: readonly Subcommand[];
   /** The usage line shows the flag. The subcommand itself reports that it is missing. */
   readonly isRequired?: boolean;
-  /** It names no subcommand. Where the meaning differs, `descriptionFor` replaces it. */
+  /** Must not mention a subcommand. Where the meaning differs, `descriptionFor` replaces it. */
   readonly description: string;
   readonly descriptionFor?: Readonly<Partial<Record<Subcommand, string>>>;
 }

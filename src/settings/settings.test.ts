@@ -37,7 +37,7 @@ describe("where a value comes from", () => {
     expect(settingsOf(["--port", "3002"]).port).toBe(3002);
   });
 
-  test("an empty variable counts as unset, an empty flag is refused", () => {
+  test("an empty variable counts as unset, an empty flag is rejected", () => {
     expect(settingsOf([], { PORT: "" }).port).toBe(3000);
     expect(readSettings("demo", { args: ["--port="], env: {} })).toMatchObject({ kind: "refused" });
   });
@@ -87,7 +87,7 @@ describe("where a value comes from", () => {
     });
   });
 
-  test("a line end at the end of a variable is dropped: Secrets that are made from files have one", () => {
+  test("a trailing newline in a variable is dropped, because Secrets that are created from files have one", () => {
     const read = (env: Readonly<Record<string, string>>) => readSettings("render", { args: [], env });
     expect(read({ GITHUB_TOKEN: "hush\n", GHE_HOST: "ghe.example.com\r\n" })).toMatchObject({
       settings: { gitHubToken: "hush", gheHost: "ghe.example.com" },
@@ -99,13 +99,13 @@ describe("where a value comes from", () => {
   });
 
   test.each([JSON.stringify(samplePrivateKey), `'${samplePrivateKey}'\n`])(
-    "a private key in quotes is taken, as env files have it",
+    "a private key in quotes is accepted, as in env files",
     (key) => {
       expect(readSettings("render", { args: ["-"], env: { APP_ID: "7", PRIVATE_KEY: key } }).kind).toBe("settings");
     },
   );
 
-  test("a subcommand does not look at variables that are not its own", () => {
+  test("a subcommand ignores variables that it does not use", () => {
     expect(readSettings("check", { args: ["-"], env: { PORT: "x", LOG_LEVEL: "loud" } })).toMatchObject({
       kind: "settings",
       operands: ["-"],
@@ -113,7 +113,7 @@ describe("where a value comes from", () => {
   });
 });
 
-describe("refusal to start", () => {
+describe("startup errors", () => {
   const refused: readonly (readonly [string, readonly string[], Readonly<Record<string, string>>])[] = [
     ["WEBHOOK_SECRET unset, and nothing else to do", ["--no-watcher"], { APP_ID: "7", PRIVATE_KEY: samplePrivateKey }],
     ["a Secret without APP_ID", [], { ...app, APP_ID: "" }],
@@ -139,7 +139,7 @@ describe("refusal to start", () => {
     ["a secret as a flag", ["--no-app", "--webhook-secret=hush"], {}],
   ];
 
-  test("says what was found, what is allowed and the remedy", () => {
+  test("name the value, what is allowed and the remedy", () => {
     const told = refused.map(([title, args, env]) => [`# ${title}`, ...refusedFor(args, env)].join("\n"));
     expect(told.join("\n")).toMatchInlineSnapshot(`
       "# WEBHOOK_SECRET unset, and nothing else to do
@@ -202,7 +202,7 @@ describe("refusal to start", () => {
     expect(refusedFor(args, env)).toEqual([]);
   });
 
-  test("render and send refuse an App without a key, and two ways to GitHub at once, and need none", () => {
+  test("render and send reject an App without a key, or both an App and a token, and require neither", () => {
     for (const subcommand of ["render", "send"] as const) {
       const said = (env: Readonly<Record<string, string>>) => {
         const read = readSettings(subcommand, { args: [], env });
@@ -219,7 +219,7 @@ describe("refusal to start", () => {
     }
   });
 
-  test("a subcommand that takes only flags refuses operands", () => {
+  test("a subcommand that takes only flags rejects operands", () => {
     expect(refusedFor(["--no-app", "--allow-egress", "10.0.0.0/8", "fd00::/8"])).toEqual([
       'WrongArguments: expected only flags, but found "fd00::/8". Repeat the flag for each value, or see "signalman run --help".',
     ]);
@@ -228,13 +228,13 @@ describe("refusal to start", () => {
     }
   });
 
-  test("run may not have the name under which send writes", () => {
+  test("run rejects the name that is reserved for send", () => {
     expect(refusedFor(["--no-app", "--name=trial"])).toEqual([
       'InvalidSetting: SIGNALMAN_NAME (--name) is "trial", which is reserved for "signalman send". Choose another name.',
     ]);
   });
 
-  test("no refusal repeats a secret", () => {
+  test("no error repeats a secret", () => {
     const env = {
       APP_ID: "7",
       PRIVATE_KEY: "hush",
@@ -248,7 +248,7 @@ describe("refusal to start", () => {
     expect(told).not.toContain("hush");
   });
 
-  test("run refuses where code can be made from strings, as here; other subcommands do not", () => {
+  test("only run fails if code can be generated from strings, as it can in this test", () => {
     const read = readSettings("run", { args: ["--no-app"], env: {} });
     expect(read).toMatchObject({ kind: "refused", problems: [{ code: "UnsafeRuntime" }] });
     expect(validateSettings("check", settingsOf([]))).toEqual([]);
@@ -256,7 +256,7 @@ describe("refusal to start", () => {
 });
 
 describe("help", () => {
-  test("is asked for with --help and -h, whatever else is there", () => {
+  test("is requested with --help and -h, regardless of other arguments", () => {
     expect(readSettings("run", { args: ["--help"], env: {} })).toEqual({ kind: "help" });
     expect(readSettings("run", { args: ["-h", "--nonsense"], env: {} })).toEqual({ kind: "help" });
   });
@@ -274,7 +274,7 @@ test("secrets have no flags, because all users can see a process's flags", () =>
   ]);
 });
 
-test("proxy variables may be uppercase or lowercase; an invalid proxy is refused and not printed", () => {
+test("proxy variables may be uppercase or lowercase; an invalid proxy is rejected and not printed", () => {
   expect(
     refusedFor(["--no-app"], { HTTPS_PROXY: "http://ann:p%40ss@proxy.example:3128", http_proxy: "proxy.example:8080" }),
   ).toEqual([]);

@@ -42,7 +42,10 @@ export function readSettings(subcommand: Subcommand, { args, env }: Source): Set
   return { kind: "settings", settings: settings as Settings, operands };
 }
 
-/** The settings of a `run` that was started elsewhere, perhaps in another version. What cannot be read here has its default. */
+/**
+ * The settings of a `run` that was started elsewhere, perhaps in another version. A setting that cannot be parsed gets its
+ * default.
+ */
 export function readRunSettings({ args, env }: Source): Settings {
   const { flags } = readFlags("run", args);
   const values = entries.map(([name, setting]) => {
@@ -61,7 +64,7 @@ interface ParsedFlags {
   readonly problems: SettingProblem[];
 }
 
-/** A subcommand that does not use the setting gives it nothing. */
+/** If the subcommand does not use the setting, both the flag and the environment are ignored. */
 function selectSource(
   { usedBy, flag = "" }: Setting,
   { subcommand, flags, env }: { subcommand: Subcommand; flags: ParsedFlags["flags"]; env: Source["env"] },
@@ -80,7 +83,7 @@ function readFlags(subcommand: Subcommand, args: readonly string[]): ParsedFlags
     };
   }
   const { values, positionals, tokens } = parseArgs({
-    // kubectl takes `-o=json`, where parseArgs would read the value "=json".
+    // kubectl accepts `-o=json`, where parseArgs would read the value "=json".
     args: args.map((arg) => {
       const [flag] = Object.entries(options).find(([, it]) => it.short !== undefined && arg.startsWith(`-${it.short}=`)) ?? [];
       return flag === undefined ? arg : `--${flag}${arg.slice(2)}`;
@@ -139,7 +142,7 @@ function readSetting(
   }
 }
 
-/** The value of the variable; commas divide a list. */
+/** The value of the variable. A list is split at commas. */
 function readVariable({ variable, otherVariable = "", isList = false }: Setting, env: Source["env"]): readonly string[] {
   if (variable === undefined) return [];
   const text = trimTrailingNewlines(env[variable] ?? "") || trimTrailingNewlines(env[otherVariable] ?? "");

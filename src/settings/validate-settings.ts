@@ -12,7 +12,7 @@ export function validateSettings(subcommand: Subcommand, settings: Settings): re
     subcommand === "run"
       ? [...validateComponents(settings), ...validateName(settings), ...validateProxy(settings), ...validateRuntime()]
       : [];
-  // Only run answers hooks.
+  // Only `run` receives webhooks.
   const app = subcommand === "run" && settings.app;
   return [
     ...validateGitHub({ ...settings, app }, subcommand),
@@ -106,7 +106,10 @@ function validateName({ name }: Settings): readonly SettingProblem[] {
   return [{ code: "InvalidSetting", message }];
 }
 
-/** Only `run` has a NO_PROXY of its own. A terminal or a runner shares it with programs that know other forms, such as `<local>`. */
+/**
+ * Only `run` has a NO_PROXY of its own. A terminal or a runner shares it with programs that accept other forms, such as
+ * `<local>`.
+ */
 function validateProxy({ noProxy }: Settings): readonly SettingProblem[] {
   return noProxy
     .filter((it) => it.kind === "unreadable")

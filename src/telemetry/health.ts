@@ -7,13 +7,13 @@ export interface HealthResponse {
   readonly body: string;
 }
 
-/** Answers `/healthz` and `/readyz`. A standby that waits for the lease is ready: it can take over at once. */
+/** Provides the responses of `/healthz` and `/readyz`. A standby that waits for the Lease is ready: it can take over at once. */
 export class HealthProbes {
   /** The parts that are not ready, each with a reason; "" if the part only needs time. */
   readonly #waiting: Map<ReadinessPart, string>;
   #isStopping = false;
 
-  /** `parts`: what this process waits for; without the watcher there is nothing. */
+  /** `parts` are what this process waits for; empty if it runs without the watcher. */
   constructor(parts: readonly ReadinessPart[] = readinessParts) {
     this.#waiting = new Map(parts.map((it) => [it, ""]));
   }
@@ -22,12 +22,12 @@ export class HealthProbes {
     this.#waiting.delete(part);
   }
 
-  /** Not ready, or not ready any more, for a reason that a person can do something about. */
+  /** `reason` is something that a person can fix. */
   markNotReady(part: ReadinessPart, reason: string): void {
     this.#waiting.set(part, reason);
   }
 
-  /** Not ready any more: no new traffic is to come. */
+  /** Reports the process as not ready, so that it gets no new traffic. */
   stop(): void {
     this.#isStopping = true;
   }

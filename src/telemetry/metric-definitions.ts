@@ -131,7 +131,7 @@ export const metricDefinitions = {
     help: "1 while signalman_cluster_silent covers every cluster. Requires --app-metrics.",
     labels: [],
   },
-  // -- the world outside
+  // -- external systems
   signalman_github_requests_total: { type: "counter", help: "Requests to GitHub, by status class.", labels: ["status"] },
   signalman_github_rate_remaining: {
     type: "gauge",

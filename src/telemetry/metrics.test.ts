@@ -18,7 +18,7 @@ describe("metrics", () => {
     }
   });
 
-  test("have names as Prometheus wants them: counters end in _total, times in seconds", () => {
+  test("follow Prometheus' naming conventions: counters end in _total, times are in seconds", () => {
     for (const [name, { type }] of Object.entries(metricDefinitions)) {
       expect(name.endsWith("_total")).toBe(type === "counter");
       if (type === "histogram") expect(name).toMatch(/_seconds$/);

@@ -23,7 +23,7 @@ export interface Metrics {
    * the next scrape.
    */
   beforeScrape(read: (set: Metrics["set"]) => void, until: AbortSignal): void;
-  /** The answer of `/metrics`. */
+  /** The response of `/metrics`. */
   scrape(): Promise<{ readonly contentType: string; readonly body: string }>;
 }
 

@@ -16,7 +16,7 @@ let stage: Stage;
 let fleet: PlayedFleet;
 let product: ProductProcess;
 let mirrored: MirroredObjects;
-/** A second GitHub, on another host than Signalman's default GitHub. */
+/** A second GitHub, on a different host from Signalman's default GitHub. */
 let ghes: GitHubWorld;
 let face: { url: string; close(): Promise<void> };
 let apiUrl: string;
@@ -98,7 +98,7 @@ function shown(name: string, sha: string): string {
 const writesTo = (world: GitHubWorld, name: string) =>
   world.requests.filter((it) => it.method === "POST" && it.path.includes(`/acme/${name}/`)).length;
 
-test("a Secret that a Cluster names is refused with the remedy, and the message waits until it is labelled", async () => {
+test("a Secret that a Cluster references is rejected with a remedy, and the message waits until it is labelled", async () => {
   const body = {
     apiVersion: "fleet.cattle.io/v1alpha1",
     kind: "Cluster",
@@ -119,8 +119,8 @@ test("a Secret that a Cluster names is refused with the remedy, and the message 
   await until("it is sent", () => writesTo(ghes, "keys") > 0);
 });
 
-test("a GHES with a token: a late Secret is waited for, and a changed token is used, also for the closing status", async () => {
-  // The first rollout does not end, because a GitRepo that is deployed at first sight is not reported.
+test("a GHES with a token: waits for a late Secret, and uses a changed token, also for the closing status", async () => {
+  // The first rollout never finishes, because a GitRepo that is already deployed when it is first seen is not reported.
   const push = await gitRepoOnGhes("shop", { kind: "neverReady", message: "no pods" });
   await notify("shop", [
     { name: "status", github: { commitStatus: {}, ...byToken("shop") } },
@@ -150,7 +150,7 @@ test("a GHES with a token: a late Secret is waited for, and a changed token is u
   expect(writesTo(stage.github, "shop")).toBe(0);
 });
 
-test("another App, on the other GitHub: check runs and statuses are by its bot", async () => {
+test("a different App on the second GitHub: its bot writes the check runs and statuses", async () => {
   const push = await gitRepoOnGhes("web");
   const { app, privateKey } = ghes.installations;
   ghes.install("acme/web");
@@ -196,7 +196,7 @@ test("an override with another apiUrl inherits no token, and Signalman's own tok
   expect(stage.github.requests.filter((it) => it.path.includes("evil"))).toEqual([]);
 });
 
-test("--repository-policy counts on every GitHub, and a repository elsewhere gets no token", async () => {
+test("--repository-policy applies to every GitHub, and no token is sent for a repository on another host", async () => {
   const repo = "https://localhost/other/secret.git";
   await fleet.commit("elsewhere");
   fleet.mirror("elsewhere", repo);

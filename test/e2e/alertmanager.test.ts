@@ -54,7 +54,7 @@ test("a real Alertmanager gets an app's alert, keeps it through its own restart 
   await stage.product.kill();
   await until("nobody knows the apps", async () => (await count("signalman_apps_known")) === 0);
   await until("the standby knows the apps", async () => (await count("signalman_apps_known")) === 1);
-  // An alert that had ended would be notified within the group's interval.
+  // If the alert had been resolved, a notification would arrive within the group interval.
   await delay(5_000);
   expect([await isSameAlert(), notified]).toEqual([true, ["firing pay"]]);
 

@@ -48,7 +48,7 @@ describe("bad input gives one clear condition or log line, and stops nothing els
       await until("its condition is there", () => stage.condition("garbage", "Ready").startsWith("True Valid"));
     });
 
-    test("1 MB of Markdown and control characters in an error: short, in one line, escaped", async () => {
+    test("an error with 1 MB of Markdown and control characters is shortened to one line and escaped", async () => {
       stage.notify("evil", { destinations: [status, comment, stage.webhook("evil")] });
       await stage.commit("evil");
       const sha = await stage.commit("evil", { kind: "jobFails", message: evilMegabyte });
@@ -100,7 +100,7 @@ describe("bad input gives one clear condition or log line, and stops nothing els
       await until("it still reports", () => stage.hooks("turned").length === 2);
     });
 
-    test("a missing Secret gives a condition, one event, and a log line for itself and its message; after the fix, the message is sent", async () => {
+    test("a missing Secret gives a condition, one event, and log lines for it and its message, which is sent once fixed", async () => {
       await stage.commit("secret");
       const auth = { bearer: { secretRef: { name: "hook", key: "token" } } };
       stage.notify("secret", { destinations: [status, stage.webhook("secret", { auth })] });
@@ -122,7 +122,7 @@ describe("bad input gives one clear condition or log line, and stops nothing els
       expect(stage.product.log.filter((line) => line.includes("hunter2"))).toEqual([]);
     });
 
-    test("after a refusing URL is replaced, the message goes to the new URL at once, and no more to the old one", async () => {
+    test("after a failing URL is replaced, the message goes to the new URL at once, and no longer to the old one", async () => {
       const old = createReceiverWorld({ now: () => Date.now() });
       const face = await startWebhookReceiver(old);
       try {
@@ -154,7 +154,7 @@ describe("bad input gives one clear condition or log line, and stops nothing els
       expect(stage.warnings(`Notification/fleet-default/${name}/status`)).toHaveLength(1);
     });
 
-    test("a repository that nobody granted to the namespace: a condition, nothing on GitHub; webhooks are sent", async () => {
+    test("a repository that is not granted to the namespace: a condition, nothing on GitHub; webhooks are sent", async () => {
       const sha = await stage.commit("payroll");
       const history = stage.github.repository("acme/payroll").history;
       await stage.github.createRepository("others/payroll", { history });
@@ -168,7 +168,7 @@ describe("bad input gives one clear condition or log line, and stops nothing els
       expect(stage.github.statuses("others/payroll", sha)).toEqual([]);
     });
 
-    test("a commit that GitHub does not know yet is waited for", async () => {
+    test("waits for a commit that GitHub does not have yet", async () => {
       const sha = await stage.commit("early");
       stage.github.repository("acme/early").hideCommit(sha);
       stage.notify("early", { destinations: [status] });
@@ -180,7 +180,7 @@ describe("bad input gives one clear condition or log line, and stops nothing els
       expect(stage.warnings("Notification/fleet-default/early/")).toEqual([]);
     });
 
-    test("a GitRepo that is deleted before its commit was deployed: an error says so", async () => {
+    test("a GitRepo that is deleted before its commit was deployed: an error reports this", async () => {
       const sha = await stage.commit("deleted", { kind: "neverReady", message: "no pods" });
       stage.notify("deleted", { destinations: [status] });
       stage.addGitRepo("deleted");

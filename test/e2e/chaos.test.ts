@@ -19,7 +19,7 @@ const rolloutsOfEach = 10;
 const seed = Number(process.env["CHAOS_SEED"] ?? 1);
 /** Allows for the retry pauses of receivers that were down, and for a Lease to expire. */
 const quietMs = 90_000;
-/** The longest time for which GitHub's faults may hold back an outcome that a user waits for. */
+/** The longest time for which GitHub's faults may delay an outcome that a user waits for. */
 const troubledMs = 60_000;
 /** This limit only ends a run that hangs. */
 const chaosMs = 1_200_000;
@@ -41,7 +41,7 @@ afterAll(async () => {
 
 /**
  * Cycles GitHub through rate limits, outages, hangs and lost responses until the run ends. When few GitRepos are left, the faults
- * that count requests would meet every retry, for ever. So GitHub recovers for a while if an outcome is late.
+ * that count requests would hit every retry, forever. So GitHub recovers for a while if an outcome is late.
  */
 async function troubleGitHub(dice: Dice, isOver: () => boolean): Promise<void> {
   const { github } = stage;
@@ -64,14 +64,14 @@ async function troubleGitHub(dice: Dice, isOver: () => boolean): Promise<void> {
   }
 }
 
-/** A problem, with what happened to the GitRepo that it names, and the end of the replicas' logs. */
+/** Describes a problem, with the events of the GitRepo that it names and the last lines of the replicas' logs. */
 function explained(problem: string): string {
   const concerned = world.gitRepos.find(({ name }) => problem.includes(name));
   const story = concerned === undefined ? "" : storyOf(observe(world, replicas.startsMs), concerned.name);
   return `${problem}\n${story}\n${replicas.lastWords}`;
 }
 
-describe(`${gitRepoCount * rolloutsOfEach} rollouts of ${gitRepoCount} GitRepos while replicas are killed and everybody else fails (CHAOS_SEED=${seed})`, () => {
+describe(`${gitRepoCount * rolloutsOfEach} rollouts of ${gitRepoCount} GitRepos while replicas are killed and other services fail (CHAOS_SEED=${seed})`, () => {
   test(
     "no message is lost, out of order, duplicated or false, and two processes never send at once",
     { timeout: chaosMs },
@@ -109,7 +109,7 @@ describe(`${gitRepoCount * rolloutsOfEach} rollouts of ${gitRepoCount} GitRepos 
     },
   );
 
-  // Runs the checkers on the records with one change, which imitates a product that breaks a promise.
+  // Runs the checkers on the records with one change, which simulates a product that violates a guarantee.
   const found = (change: (world: ObservedWorld) => ObservedWorld) => checkVisible(change(observe(world, replicas.startsMs)));
   const doctored = (change: (world: ObservedWorld) => ObservedWorld) => new Set(found(change).map((it) => it.promise));
   const withEntries = (change: (entries: readonly Entry[]) => readonly Entry[]) => (observed: ObservedWorld) => {
@@ -145,7 +145,7 @@ describe(`${gitRepoCount * rolloutsOfEach} rollouts of ${gitRepoCount} GitRepos 
     expect(doctored(late)).toContain("truth");
   });
 
-  /** The same status as if it had been posted three seconds after the clusters went on to something else. */
+  /** The same status, as if it had been posted three seconds after the clusters moved on to other content. */
   function postedLate(observed: ObservedWorld, status: Status): Status {
     const { truth, nowMs } = observed;
     const gitRepo = gitRepoOf(status.context);
@@ -156,7 +156,7 @@ describe(`${gitRepoCount * rolloutsOfEach} rollouts of ${gitRepoCount} GitRepos 
     return { ...status, ms: status.ms + laterMs, sinceMs: status.sinceMs + laterMs };
   }
 
-  test("counter-test: the checkers find what is lost, repeated, out of order, untrue or left pending in a doctored record", () => {
+  test("counter-test: the checkers find lost, repeated, reordered, false or still pending messages in an edited record", () => {
     expect(doctored((observed) => observed)).toEqual(new Set());
     const without = (destination: string) =>
       withEntries((entries) => {

@@ -22,7 +22,7 @@ const crds = join(import.meta.dirname, "../../deploy/crds");
 const group = "/apis/signalman.dev/v1alpha1";
 const notifications = `${group}/namespaces/fleet-default/notifications`;
 
-/** These cases are not objects that can be sent, or have kinds that the server does not know. */
+/** These cases are not objects that can be sent, or have kinds that the server does not serve. */
 const unsendable = new Set([
   "a list instead of an object",
   "nothing",
@@ -33,7 +33,7 @@ const unsendable = new Set([
   "a namespace with a dot",
 ]);
 
-/** The fields that the server's refusal names. */
+/** The fields that the server's error names. */
 function refusedFields({ body }: ApiAnswer): readonly string[] {
   const { message, details } = body as { message: string; details?: { causes?: readonly { field: string }[] } };
   const unknown = [...message.matchAll(/unknown field "([^"]+)"/g)].map((it) => it[1] ?? "");
@@ -73,7 +73,7 @@ describe("the CRDs on a real API server", () => {
     ([title]) => !unsendable.has(title),
   );
 
-  test.each(bad)("%s: refused at the field that check names, or only by check for a listed reason", async (title, yaml) => {
+  test.each(bad)("%s: rejected at the field that check names, or only by check for a listed reason", async (title, yaml) => {
     const answer = await create(parse(yaml) as { kind: string });
     if (refusedByCheckAlone[title] !== undefined) {
       expect({ code: answer.code, reason: refusedByCheckAlone[title] }).toMatchObject({ code: 201 });
@@ -190,7 +190,7 @@ describe("the CRDs on a real API server", () => {
     });
   });
 
-  test("on, the former name of events, which YAML 1.1 reads as true, is understood", async () => {
+  test("accepts on, the legacy name of events, which YAML 1.1 reads as true", async () => {
     const yaml = [
       "apiVersion: signalman.dev/v1alpha1",
       "kind: Notification",
@@ -215,14 +215,14 @@ describe("the CRDs on a real API server", () => {
     const stored = (await body.json()) as { spec: { destinations: readonly Record<string, unknown>[] } };
     await agent.close();
     expect(statusCode).toBe(201);
-    // The counter-test: the server does not call it "on".
+    // The counter-test: the server does not store the field as "on".
     expect(stored.spec.destinations[0]).toMatchObject({ true: ["GitRepoReady"] });
     const parsed = parseNotification(stored);
     expect(parsed).toMatchObject({ kind: "valid", notification: { spec: { destinations: [{ events: ["GitRepoReady"] }] } } });
   });
 
   test.each(["events", "on", "true"])(
-    "%s is accepted, and refuses an event that GitHub destinations do not support",
+    "%s is accepted, and rejects an event that GitHub destinations do not support",
     async (name) => {
       const naming = (...events: readonly string[]) =>
         create({

@@ -3,11 +3,11 @@ import type { ApiClient, WatchLine } from "./contract/api-client.ts";
 
 /** A watch on the API server that runs until `stop`. */
 export interface Followed {
-  /** Rejects where the watch broke. */
+  /** Rejects if the watch failed. */
   stop(): Promise<void>;
 }
 
-/** Hands over each object under a path as it is, and again whenever it changes. */
+/** Reports the current state of each object under a path, and then each change to it. */
 export function follow(
   { client, path }: { client: ApiClient; path: string },
   onObject: (object: WatchLine["object"]) => void,
@@ -24,7 +24,7 @@ export function follow(
 
   async function followUntil(stopped: AbortSignal): Promise<void> {
     try {
-      // A server that has just started refuses or ends a watch while it fills its cache.
+      // A server that has just started rejects or closes a watch while it fills its cache.
       for (;;) {
         for await (const { object } of client.watch(`${path}?watch=1`, { signal: stopped }))
           if (object?.metadata?.name !== undefined) onObject(object);

@@ -45,8 +45,8 @@ async function mergedOnGitea(): Promise<MergedRepository> {
 }
 
 /**
- * Keeps the statuses and comments, and passes every other request to the real Gitea. That would take minutes for the two thousand
- * writes of this test. test/e2e/contract tries them on it.
+ * Keeps the statuses and comments in memory, and forwards every other request to the real Gitea, which would take minutes for the
+ * two thousand writes of this test. test/e2e/contract tests these writes against it.
  */
 function writesInMemory() {
   const statuses: { readonly sha: string; readonly context: string; readonly status: string }[] = [];

@@ -63,7 +63,7 @@ async function merge(
   return { number, head, sha: await on.merge(number, method) };
 }
 
-test("the original pull request hears of its backport, and of the backport's revert", async () => {
+test("the original pull request is notified of its backport, and of the backport's revert", async () => {
   const original = await merge(shop, "one", { method: "merge" });
   await says(shop, original, "dev ✅ Deployed");
   const message = `one\n\n(cherry picked from commit ${original.head})`;
@@ -75,7 +75,7 @@ test("the original pull request hears of its backport, and of the backport's rev
   await says(shop, original, `dev ✅ Deployed; prod ↩️ Reverted by ${revert.slice(0, 7)} (as #2)`);
 });
 
-test("a squashed bump reaches the application's pull requests, and its revert takes them back", async () => {
+test("a squashed bump is reported on the application's pull requests, and so is its revert", async () => {
   const [first, second, third] = [await merge(cart, "first"), await merge(cart, "second"), await merge(cart, "third")];
   await merge(shop, "bump-1", { files: labelled("cart", first.sha) });
   await says(cart, first, "dev ✅ Deployed (as cart)");
@@ -87,7 +87,7 @@ test("a squashed bump reaches the application's pull requests, and its revert ta
   await says(cart, first, "dev ✅ Deployed (as cart)");
 });
 
-test("a repository that is not granted, and an unknown commit, are said in the condition and stop nothing", async () => {
+test("a repository without a grant and an unknown commit are reported in the condition, and block nothing", async () => {
   const refused = await merge(vault, "refused");
   const files = { ...labelled("cart", "1".repeat(40)), "other/fleet.yaml": labelled("vault", refused.sha)["app/fleet.yaml"] };
   await says(shop, await merge(shop, "bad", { files }), "dev ✅ Deployed");
@@ -97,7 +97,7 @@ test("a repository that is not granted, and an unknown commit, are said in the c
   expect(await vault.comments(refused.number)).toEqual([]);
 });
 
-test("an open pull request hears of its preview, whose end leaves the rows of the merge alone", async () => {
+test("an open pull request shows its preview, and removing the preview does not change the rows of the merge", async () => {
   await shop.git.commit({ "app/new.yaml": "new" }, { branch: "feature/cart", parents: [shop.git.head("main")!] });
   const open = { number: await shop.openPullRequest("feature/cart", "feature") };
   follow("preview", "feature/cart");

@@ -65,20 +65,20 @@ export class GiteaStage {
     await Promise.all([this.stage.stop(), this.gitea.stop()]);
   }
 
-  /** To do something to Fleet or its clusters, now. */
+  /** Fleet at the current time, for a test that changes it or its clusters. */
   get fleet(): Fleet {
     this.#fleet.advance(Date.now());
     return this.#fleet;
   }
 
-  /** Makes another workspace, with one cluster. */
+  /** Creates another workspace, with one cluster. */
   async addWorkspace(name: string): Promise<void> {
     this.#mirrored.objects.create(kinds.namespace, { metadata: { name } }, { nowMs: Date.now() });
     this.fleet.addCluster({ namespace: name, name: "sandbox", labels: {} });
     await this.#mirrored.written();
   }
 
-  /** Makes acme/<name>, by default with the bundle "app". The caller adds GitRepos for its `url`. */
+  /** Creates acme/<name>, by default with the bundle "app". The caller adds GitRepos for its `url`. */
   async repository(name: string, files: Files = { "app/fleet.yaml": "" }): Promise<GiteaRepository> {
     const repository = await GiteaRepository.create(this.gitea, name, files);
     this.serve(repository);
@@ -90,7 +90,7 @@ export class GiteaStage {
     this.#repositories.set(repository.url, repository);
   }
 
-  /** The fields of a `gitea` destination that say where, and with which token. */
+  /** The fields of a `gitea` destination that specify the server and the token. */
   account(key: keyof RealGitea["tokens"] | "wrong" = "signalman") {
     return { apiUrl: this.gitea.url, auth: { tokenSecretRef: { name: "gitea", key } } };
   }

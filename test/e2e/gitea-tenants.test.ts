@@ -5,7 +5,7 @@ import { GiteaStage } from "./gitea-stage.ts";
 const context = "gate/fleet-default/shop-staging";
 const soon = { timeout: 60_000, interval: 200 };
 
-test("a tenant that names the platform's gate is refused, and so is its merge into production", async () => {
+test("a tenant that uses the context of the platform's gate is rejected, and so is its merge into production", async () => {
   const world = await GiteaStage.start({ berlin: {} });
   onTestFinished(() => world.stop());
   const product = world.stage.startProduct("pod-1", { REPOSITORY_POLICY: "team-a=acme/shop" });

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from "vitest";
 import { GiteaStage } from "./gitea-stage.ts";
 
-test("a wrong token, another server and a missing right each show within a minute, and lose nothing", async () => {
+test("a wrong token, a wrong server and a missing permission are each reported within a minute, and nothing is lost", async () => {
   const world = await GiteaStage.start({ berlin: {} });
   onTestFinished(() => world.stop());
   const product = world.stage.startProduct();

@@ -21,7 +21,7 @@ const { gate: job } = parse(readFileSync(join(root, "docs/recipes/gate.gitlab-ci
 const programs = mkdtempSync(join(tmpdir(), "signalman-job-"));
 afterAll(() => rmSync(programs, { recursive: true }));
 
-// This `node` stands for the image: it has the program only at the path that the Dockerfile gives it.
+// This `node` simulates the image: it has the program only at the path that the Dockerfile gives it.
 beforeAll(() => {
   const image = readFileSync(join(root, "Dockerfile"), "utf8");
   const [, folder, program] = /^WORKDIR (\S+)$[^]*^ENTRYPOINT .* (\S+\.js) /m.exec(image.split(/^FROM /m).at(-1) ?? "") ?? [];
@@ -70,15 +70,18 @@ function startJob(variables: Readonly<Record<string, string>>) {
   return { log: () => log, ended: once(shell, "close").then(([exitCode]) => ({ exitCode: exitCode as number, log })) };
 }
 
-test.each(["merge request", "merged results"] as const)("in a %s pipeline the job ends as the head's gate does", async (kind) => {
-  const { post, start } = await mergeRequest();
-  post("success", "Healthy for 2h on 3/3 clusters");
-  expect(await start(kind).ended).toEqual({ exitCode: 0, log: "success  Healthy for 2h on 3/3 clusters\n" });
-  post("canceled", "Replaced by 4f2a91c before the gate passed");
-  expect(await start(kind).ended).toEqual({ exitCode: 1, log: "error    Replaced by 4f2a91c before the gate passed\n" });
-});
+test.each(["merge request", "merged results"] as const)(
+  "in a %s pipeline, the job has the same result as the head's gate",
+  async (kind) => {
+    const { post, start } = await mergeRequest();
+    post("success", "Healthy for 2h on 3/3 clusters");
+    expect(await start(kind).ended).toEqual({ exitCode: 0, log: "success  Healthy for 2h on 3/3 clusters\n" });
+    post("canceled", "Replaced by 4f2a91c before the gate passed");
+    expect(await start(kind).ended).toEqual({ exitCode: 1, log: "error    Replaced by 4f2a91c before the gate passed\n" });
+  },
+);
 
-test("the job holds while the commit is only deployed, and passes with the gate", async () => {
+test("the job waits while the commit is only deployed, and passes when the gate does", async () => {
   const { post, start } = await mergeRequest();
   post("success", "Deployed to 3/3 clusters", "fleet/fleet-default/shop-staging");
   post("running", "Waiting for the commit to be healthy on every cluster for 2h");
@@ -88,7 +91,7 @@ test("the job holds while the commit is only deployed, and passes with the gate"
   expect(await ended).toMatchObject({ exitCode: 0, log: expect.stringMatching(/^pending .*\nsuccess .*\n$/) as unknown });
 });
 
-test("the job has a shell, and gives up before GitLab ends it, with the exit code that is retried", () => {
+test("the job has a shell, and times out before GitLab stops it, with the exit code that is retried", () => {
   const [, minutes] = /--timeout (\d+)m\b/.exec(job.script.join("\n")) ?? [];
   expect(Number(minutes)).toBeLessThan(60);
   expect(job).toMatchObject({ image: { entrypoint: [""] }, timeout: "1h", retry: { exit_codes: 3 } });

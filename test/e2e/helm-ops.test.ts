@@ -77,7 +77,7 @@ const explained = async (...args: readonly string[]) => {
   );
 };
 
-test("a selected HelmOp is reported as deployed, failed, drifted, downgraded and removed, apart from a GitRepo of its name", async () => {
+test("a selected HelmOp is reported separately from a same-named GitRepo: deploy, failure, drift, downgrade, removal", async () => {
   await notify("charts", { helmOps: { selector: { matchLabels: { team: "shop" } } } });
   await notify("git", {});
   const sha = await fleet.commit("shop");
@@ -131,7 +131,7 @@ test("a selected HelmOp is reported as deployed, failed, drifted, downgraded and
       pullRequests: [],
     },
   });
-  // A Notification that did not ask for HelmOps reports only the GitRepo, and GitHub shows only the GitRepo's status.
+  // A Notification that does not select HelmOps reports only the GitRepo, and GitHub shows only the GitRepo's status.
   expect(summaries("git").filter((it) => it.includes("helmop"))).toEqual([]);
   expect([...stage.github.latestStatuses("acme/shop", sha).keys()]).toEqual(["fleet/fleet-default/shop"]);
   expect(await explained(`${namespace}/shop`)).toContain(`fleet-default/shop  ${sha}\n  deployed`);

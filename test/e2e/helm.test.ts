@@ -59,7 +59,7 @@ test("the CRDs and the release's Notification survive an uninstall, and the next
   expect(await shell("kubectl get clusternotifications --output=name")).toBe("clusternotification.signalman.dev/deployments");
 });
 
-test("after an install it says what is missing, and what is wrong with the App's Secret", async () => {
+test("after an install, the notes report what is missing, and what is wrong with the App's Secret", async () => {
   const notes = await shell(install);
   expect(notes).toContain("There is no GitHub App yet. Create one: signalman setup");
   await shell(
@@ -69,7 +69,7 @@ test("after an install it says what is missing, and what is wrong with the App's
   expect(await shell(`${install} --set publicUrl=https://signalman.example.com`)).toContain("has no WEBHOOK_SECRET");
 });
 
-test("for Gitea it asks for the token and not for an App, and may read that Secret alone", async () => {
+test("for Gitea, the chart requires the token and not an App, and grants access to only that Secret", async () => {
   const forGitea = `${install} --set gitea.apiUrl=https://gitea.example.com,clusterNotification.enabled=true --set 'secrets.namespaces={default}'`;
   await shell("kubectl delete secret/signalman-github-app clusternotification/deployments --namespace=signalman");
   const notes = await shell(forGitea);
@@ -87,7 +87,7 @@ test("for Gitea it asks for the token and not for an App, and may read that Secr
   expect([await mayRead("signalman-gitea"), await mayRead("other")]).toEqual(["yes", "no"]);
 });
 
-test("an upgrade says that the board is closed, and the flags in the notes open it", async () => {
+test("an upgrade reports that the board is closed, and the flags in the notes open it", async () => {
   const policy = "kubectl get networkpolicy signalman-board --namespace=signalman --output=jsonpath={.spec.ingress}";
   const notes = await shell(`${install} --reuse-values --set board.enabled=true`);
   expect(notes).toMatch(/Access to the board is blocked.*\nRequests from the Rancher menu.* time out/);
@@ -125,7 +125,7 @@ test("a list that null has emptied stays empty in an upgrade with --reuse-values
   expect(bindings).not.toMatch(/signalman-(secrets|lease-reader)/);
 });
 
-test("after an install it says if no Prometheus would load the rules, and its remedy ends that", async () => {
+test("after an install, the notes warn if no Prometheus would load the rules, and their remedy fixes that", async () => {
   const apply = (object: object) => shell(`echo '${JSON.stringify(object)}' | kubectl apply --filename=-`);
   const [group, schema] = [
     "monitoring.coreos.com",

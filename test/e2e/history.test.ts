@@ -8,7 +8,7 @@ import { PlayedFleet } from "./played-fleet.ts";
 import { Stage } from "./stage.ts";
 import { until } from "./until.ts";
 
-/** A refused write is tried again after about as long as it has been refused. */
+/** A rejected write is retried after about as long as it has been failing. */
 const patienceMs = 120_000;
 const root = join(import.meta.dirname, "../..");
 const group = "/apis/signalman.dev/v1alpha1/namespaces/fleet-default";
@@ -16,7 +16,7 @@ const path = `${group}/rollouthistories/shop`;
 const role = "/apis/rbac.authorization.k8s.io/v1/clusterroles/signalman";
 const crd = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/rollouthistories.signalman.dev";
 
-/** A real API server with a played Fleet, as an update leaves it that has changed only the image and the Notifications' CRDs. */
+/** A real API server with a simulated Fleet, in the state after an upgrade of only the image and the Notifications' CRDs. */
 async function startWithoutHistories() {
   const stage = await Stage.start();
   onTestFinished(() => stage.stop());
@@ -42,7 +42,7 @@ async function startWithoutHistories() {
   return { stage, fleet };
 }
 
-test("run keeps a history through a missing right and CRD, a kill -9 and the GitRepo's deletion", async () => {
+test("run keeps a history despite a missing permission and CRD, a kill -9 and the GitRepo's deletion", async () => {
   const { stage, fleet } = await startWithoutHistories();
   const { client, github } = stage;
   let product = stage.startProduct("pod-1", stage.withOwnRights);
@@ -112,7 +112,7 @@ test("run keeps a history through a missing right and CRD, a kill -9 and the Git
   expect(await product.stop()).toBe(0);
 }, 400_000);
 
-/** The row that `kubectl get` prints. The server makes it. */
+/** The row that `kubectl get` prints. The server generates it. */
 async function columns({ controlPlane: { url, token, certificateAuthority } }: Stage): Promise<object> {
   const dispatcher = new Agent({ connect: { ca: certificateAuthority } });
   onTestFinished(() => dispatcher.close());

@@ -29,12 +29,12 @@ async function follow(stages: readonly SimulatedStage[], destinations: (stage: S
   }
 }
 
-/** The Notification comes before its GitRepo here, so at first it is rightly warned that it selects none. */
+/** The Notification is created before its GitRepo here, so at first it correctly gets a warning that it selects none. */
 function laterEvents(stage: SimulatedStage): readonly string[] {
   return stage.events("shop").filter((it) => !it.startsWith("Warning NothingSelected"));
 }
 
-test("two named installations keep their pages, streams and comments apart", async () => {
+test("two named installations keep their pages, streams and comments separate", async () => {
   const stages = await startTwo(["prod", "test"]);
   const [prod, testing] = stages;
   const heard = (count: number) => until(`${count} events`, () => prod.hooks("shop").length >= count);

@@ -26,7 +26,7 @@ async function haunt(isOver: () => boolean): Promise<ProductProcess> {
   return product;
 }
 
-describe(`killed with SIGKILL ${kills} times on the way`, () => {
+describe(`killed with SIGKILL ${kills} times during the run`, () => {
   test("GitHub and the receiver end up as replay predicts, in order and without duplicates", async () => {
     const played = await Promise.all(names.map(readTestRecording));
     let isOver = false;
@@ -36,8 +36,8 @@ describe(`killed with SIGKILL ${kills} times on the way`, () => {
         const history = await stage.prepare(recording, speed);
         // A commit shares a later one's success only if its lines are still there, and these recordings have no diffs.
         for (const { sha } of recording.meta.git) history.addLines(sha, { path: "values.yaml", patch: `+${sha}` });
-        // No process may live long enough to see a rollout. The GitRepo is then news only if it is younger than the
-        // Notification, and Kubernetes counts whole seconds.
+        // Every process might be killed before it sees a rollout. The GitRepo is then reported only if it is newer than the
+        // Notification, and Kubernetes timestamps have whole seconds.
         await delay(1_000);
         await stage.play(recording, { file, history, speed });
       }),

@@ -49,7 +49,7 @@ async function create(kind: string, body: { metadata: { name: string; namespace?
   if (answer.code !== 201) throw new Error(`${kind} ${body.metadata.name}: ${JSON.stringify(answer.body)}`);
 }
 
-/** A Notification for one GitRepo, by default the one of its name. */
+/** Creates a Notification for one GitRepo, by default the one with the same name. */
 async function notify(name: string, fields: Readonly<Record<string, unknown>>, where = namespace): Promise<void> {
   const spec = { gitRepos: { names: [name] }, timing: { settle: "100ms", notReadyDeadline: "168h" }, ...fields };
   const object = { apiVersion: "signalman.dev/v1alpha1", kind: "Notification", metadata: { name, namespace: where }, spec };
@@ -71,7 +71,7 @@ const secretOf = (name: string, stringData: Readonly<Record<string, string>>) =>
   stringData,
 });
 
-/** "False SecretMissing: …": a condition of a Notification; "" where it has none. */
+/** A condition of a Notification, like "False SecretMissing: …"; "" if it has none. */
 async function condition(name: string, type: "Ready" | "Delivering"): Promise<string> {
   const { body } = await stage.client.get(pathOf("notifications", { name }));
   const { status: shown } = body as { status?: { conditions?: readonly Readonly<Record<string, string>>[] } };
@@ -97,7 +97,7 @@ interface Hooks {
   readonly received: (path: string) => readonly string[];
 }
 
-/** A receiver of one test's own, that can be down without the others. */
+/** A separate receiver for one test, which can be down without affecting the others. */
 async function withReceiver(use: (hooks: Hooks) => Promise<void>): Promise<void> {
   const world = createReceiverWorld({ now: () => Date.now() });
   const face = await startWebhookReceiver(world);
@@ -108,7 +108,7 @@ async function withReceiver(use: (hooks: Hooks) => Promise<void>): Promise<void>
   }
 }
 
-test("a Secret is changed: token and URL are used from the next send on", () =>
+test("after a Secret changes, the next send uses its new token and URL", () =>
   withReceiver(async ({ world, url }) => {
     await create("secrets", secretOf("rotated", { token: "one", url: `${url}/one` }));
     const auth = { bearer: { secretRef: { name: "rotated", key: "token" } } };
@@ -214,7 +214,7 @@ test("a renamed Notification does not send the old queue, starts new streams, an
     await until("the second waits", async () => (await pending("renamed")) === 1);
     const stuck = await fleet.commit("renamed", { kind: "neverReady", message: "no pods" });
     await until("the third is pending", () => shown("renamed", stuck).startsWith("pending"));
-    // As Helm does it: the new one is there before the old one goes.
+    // As in Helm, the new one is created before the old one is deleted.
     await notify("new-name", { gitRepos: { names: ["renamed"] }, destinations: [status, hook] });
     await until("the new one is the younger one", async () =>
       (await condition("new-name", "Ready")).startsWith("False ContextConflict"),
@@ -275,7 +275,7 @@ test("a deleted namespace's queued messages are not sent, and other namespaces a
     fleet.now.addGitRepo({ namespace: team, name: "doomed", repo: repoOf("doomed"), pollingIntervalMs: 1_000 });
     await until("it waits", () => world.requests.length > 0 && shown("doomed", sha, team).startsWith("success"));
     expect(await stage.client.request("DELETE", `/api/v1/namespaces/${team}`)).toMatchObject({ code: 200 });
-    // Kubernetes' controllers do not run here, so empty the namespace as they would. They promise no order.
+    // Kubernetes' controllers do not run here, so empty the namespace as they would. They guarantee no order.
     for (const kind of ["deliveries", "notifications"]) {
       expect(await stage.client.request("DELETE", pathOf(kind, { in: team }))).toMatchObject({ code: 200 });
     }
@@ -284,7 +284,7 @@ test("a deleted namespace's queued messages are not sent, and other namespaces a
     await notify("survivor", { destinations: [status] });
     fleet.addGitRepo("survivor");
     await until("another namespace is reported", () => shown("survivor", witness) === success);
-    // Only now is it certain that Signalman knows of the deletion. The next retry would come within this pause.
+    // Only now is it certain that Signalman has seen the deletion. The next retry would come within this pause.
     world.behave({ kind: "ok" });
     await delay(limits.retryMinMs * 2 ** world.requests.length);
     expect(received("/doomed")).toEqual([]);

@@ -31,7 +31,7 @@ describe("deploy/ on a real API server", () => {
     await controlPlane.stop();
   });
 
-  test("every manifest is accepted, with strict fields and the pod security that the namespace asks for", async () => {
+  test("every manifest is accepted, with strict field validation and the Pod Security level of the namespace", async () => {
     // Their kinds are kustomize's, the Prometheus operator's, rancher-backup's and Rancher's.
     const foreign = new Set([
       "kustomization.yaml",
@@ -89,7 +89,7 @@ describe("deploy/ on a real API server", () => {
     expect((await client.request("PATCH", path, { token, body, contentType: "application/merge-patch+json" })).code).toBe(403);
   });
 
-  test("a tenant may get the Lease that says whether Signalman runs, and nothing else of Leases", async () => {
+  test("a tenant may get the Lease that shows whether Signalman runs, and has no other access to Leases", async () => {
     for (const manifest of await readManifests(join(deploy, "tenant-roles.yaml")))
       await apply(client, manifest, { dryRun: false });
     const may = async (verb: string, name: string, groups = ["system:authenticated"]) => {

@@ -2,7 +2,7 @@ function isPlainObject(value: unknown): value is Readonly<Record<string, unknown
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-/** The JSON merge patch (RFC 7386) that makes `after` of `before`; undefined where they are equal. */
+/** The JSON merge patch (RFC 7386) that turns `before` into `after`; undefined if they are equal. */
 export function mergePatchBetween(before: unknown, after: unknown): unknown {
   if (!isPlainObject(before) || !isPlainObject(after)) {
     return JSON.stringify(before) === JSON.stringify(after) ? undefined : after;

@@ -31,7 +31,7 @@ afterAll(async () => {
   expect(code).toBe(0);
 });
 
-/** A Notification for the GitRepo of its name, with one webhook. */
+/** Creates a Notification with one webhook, for the GitRepo with the same name. */
 async function notify(name: string, webhook: object): Promise<void> {
   const destinations = [{ name: "chat", webhook: { url: `${stage.receiverUrl}/${name}`, format: "template", ...webhook } }];
   const spec = { gitRepos: { names: [name] }, timing: { settle: "100ms" }, destinations };
@@ -53,7 +53,7 @@ const bodiesAt = (name: string) =>
     .filter((it) => it.path === `/${name}`)
     .map((it) => it.body);
 
-test("a chat refuses with status 200: a condition has the reason without the token; after a fix, the message is sent", async () => {
+test("a chat rejects a message with status 200: a condition has the reason but not the token; once fixed, it is sent", async () => {
   const token = "xoxb-only-on-the-wire";
   const secret = { apiVersion: "v1", kind: "Secret", metadata: { name: "slack" }, stringData: { token } };
   expect(await stage.client.request("POST", `/api/v1/namespaces/${namespace}/secrets`, { body: secret })).toMatchObject({
@@ -91,7 +91,7 @@ test("a chat refuses with status 200: a condition has the reason without the tok
   expect(product.log.filter((it) => it.includes(token))).toEqual([]);
 });
 
-test("a release with several pull requests, for the team that the GitRepo names: a template cuts the list, and says who wrote the commit", async () => {
+test("a release of several pull requests, for the GitRepo's team: a template cuts the list and names the author", async () => {
   const list = "{{#each (cut pullRequests 2)}}#{{number}} {{cut title 9}}, {{/each}}";
   await notify("train", {
     body: `{"channel": {{json gitRepo.annotations.channel}}, "team": "{{gitRepo.labels.team}}{{gitRepo.labels.nobody}}", "of": "{{gitRepo.owner}}/{{gitRepo.repository}}",

@@ -14,7 +14,7 @@ export class MirroredObjects {
   readonly #client: ApiClient;
   #player: ObjectPlayer;
   readonly #lanes = new Map<string, Promise<void>>();
-  /** Writes that are not at the API server yet. */
+  /** The number of writes that have not reached the API server yet. */
   waiting = 0;
 
   constructor(client: ApiClient, namespace: string) {
@@ -30,12 +30,12 @@ export class MirroredObjects {
     });
   }
 
-  /** Ends when all that was written so far is at the API server; rejects where it refused something. */
+  /** Resolves when all writes so far have reached the API server. Rejects if the server rejected one of them. */
   async written(): Promise<void> {
     await Promise.all(this.#lanes.values());
   }
 
-  /** Holds the writes back while `empty` empties the API server, then creates every object again, with a new uid. */
+  /** Pauses the writes while `empty` empties the API server, then creates every object again, with a new uid. */
   async recreate(empty: () => Promise<void>): Promise<void> {
     const objects = structuredClone(mirroredKinds.flatMap((kind) => this.objects.list(kind).items));
     const recreated = (async () => {
@@ -54,7 +54,7 @@ export class MirroredObjects {
     this.waiting -= 1;
   }
 
-  /** The API server's uid of a GitRepo; "" where there is none. */
+  /** The API server's uid of a GitRepo; "" if there is none. */
   uidOf(namespace: string, gitRepo: string): string {
     const object = this.objects.find(kinds.gitRepo, { namespace, name: gitRepo });
     return this.#player.uids.get(object?.metadata.uid ?? "") ?? "";

@@ -22,7 +22,7 @@ interface RecordedMetadata {
   readonly deletionTimestamp?: string;
 }
 
-/** The last played state of an object, and its generation on the server. */
+/** The last replayed state of an object, and its generation on the server. */
 interface Standing {
   readonly object: RecordedObject;
   readonly generation: number;
@@ -37,7 +37,7 @@ const plurals: Readonly<Record<string, string>> = {
   ClusterGroup: "clustergroups",
   Job: "jobs",
 };
-/** Set by the server where a deletion asks for a policy. */
+/** The server sets these finalizers if a deletion specifies a propagation policy. */
 const policies: Readonly<Record<string, string>> = { orphan: "Orphan", foregroundDeletion: "Foreground" };
 const time = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ$/;
 const idlePod = {
@@ -62,7 +62,7 @@ function writable(object: RecordedObject): Readonly<Record<string, unknown>> {
   };
 }
 
-/** Writes Fleet's objects, as they were recorded or are simulated, into a Kubernetes API: see `playRecording` for what is translated. */
+/** Writes Fleet's recorded or simulated objects into a Kubernetes API. See `playRecording` for what is translated. */
 export class ObjectPlayer {
   readonly uids = new Map<string, string>();
   readonly shiftMs: number;
@@ -70,7 +70,7 @@ export class ObjectPlayer {
   readonly #standings = new Map<string, Standing>();
   readonly #namespaces = new Set<string>();
 
-  /** `shiftMs` is added to every time that is written: whole seconds. */
+  /** `shiftMs` is added to every time that is written. It must be a whole number of seconds. */
   constructor(client: ApiClient, shiftMs: number) {
     this.#client = client;
     this.shiftMs = shiftMs;
@@ -131,7 +131,7 @@ export class ObjectPlayer {
     this.#standings.set(path, { object, generation: counted });
   }
 
-  /** A custom resource's status is put as a whole: a merge patch cannot write the nulls that Fleet writes. */
+  /** A custom resource's status is replaced with a PUT, because a merge patch cannot write the nulls that Fleet writes. */
   async #updateStatus(path: string, before: RecordedObject, object: RecordedObject): Promise<void> {
     const status = mergePatchBetween({ status: before.status ?? {} }, { status: object.status ?? {} });
     if (status === undefined) return;
@@ -173,7 +173,7 @@ export class ObjectPlayer {
   }
 }
 
-/** A recorded value as it is played: with the server's uids and with times that begin now. */
+/** Rewrites a recorded value for the replay: it gets the server's uids, and its times are shifted to begin now. */
 export function rewriteRecorded(
   value: unknown,
   played: { readonly uids: ReadonlyMap<string, string>; readonly shiftMs: number },

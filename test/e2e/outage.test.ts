@@ -36,7 +36,7 @@ describe("outages", () => {
     );
     stage.github.setOutage("503");
     await played;
-    // Only GitHub knows the merged pull requests and the order of commits, so a webhook waits for it too (`maxHold`).
+    // The merged pull requests and the order of commits come only from GitHub, so a webhook waits for it too (`maxHold`).
     stage.github.setOutage("up");
     await until("the receiver was tried", () => stage.receiver.requests.length > 0);
     expect(stage.reported(recording).hooks).toEqual([]);

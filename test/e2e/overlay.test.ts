@@ -50,7 +50,7 @@ test("the commands install it in a cluster without the CRDs, can be repeated, an
   await expect.poll(listLeft).not.toContain("signalman");
 });
 
-test("an install from deploy/ loses its broad rights after the switch", async () => {
+test("an install from deploy/ loses its broad permissions after the switch", async () => {
   await shell("kubectl apply -k deploy/");
   await shell(install);
   await expect.poll(checkAccess).toEqual(["yes", "yes", "yes"]);

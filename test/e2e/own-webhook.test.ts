@@ -12,7 +12,7 @@ import { PlayedFleet } from "./played-fleet.ts";
 import { Stage } from "./stage.ts";
 import { until } from "./until.ts";
 
-// The guide's files and commands run as they stand. Only the receivers' host is another, which is on loopback and must be allowed.
+// The guide's files and commands run unchanged, except for the receivers' host, which is on loopback and must be allowed.
 
 const blocks = readDocuments().find((it) => it.file === "docs/guide/own-webhook.md")?.blocks ?? [];
 const [storing = "", trying = "", applying = "", asking = ""] = blocks.filter((it) => it.info === "sh").map((it) => it.text);
@@ -57,7 +57,7 @@ afterAll(async () => {
 });
 
 async function shell(commands: string): Promise<string> {
-  // kubectl lies beside the API server, if it is not installed.
+  // If kubectl is not installed, the copy in the API server's folder is used.
   const PATH = [join(folder, "bin"), process.env["KUBEBUILDER_ASSETS"], process.env["PATH"]].join(delimiter);
   const env = { ...process.env, ...tokens, PATH, KUBECONFIG: stage.controlPlane.kubeconfigPath };
   return (await promisify(execFile)("sh", ["-eu", "-c", commands], { cwd: folder, env })).stdout;

@@ -5,22 +5,21 @@ import type { ApiServerAddress } from "./contract/api-client.ts";
 import { ObjectPlayer } from "./object-player.ts";
 
 /**
- * Plays a recording into a Kubernetes API, real or simulated, so that whoever watches it sees what was recorded: every recorded change
- * is one write, or a few where the server insists. What a server decides by itself is led there:
- *
- * - **uids** are the server's. Every recorded uid is replaced by the one that the server gave to the same object, wherever it stands:
- *   a Job's owner reference names the GitRepo that is there.
- * - **generations** are the server's too, and nothing is translated: `observedGeneration`, a Job's annotation `generation` and its
- *   labels are played as they were recorded, and the server is made to count as it did then. A spec is sent only with a recorded
- *   change of generation, together with the field `spec.recordedGeneration`, so that it counts also where recordings leave out what
- *   changed (a bundle's resources). A generation that was skipped is counted through by that field alone. A deletion that finalizers
- *   hold counts by itself, then as now.
+ * Replays a recording into a real or simulated Kubernetes API, so that a watch sees what was recorded. Every recorded change is
+ * one write, or a few if the server requires it. The fields that the server controls are handled as follows:
+ * - **uids** come from the server. Every occurrence of a recorded uid is replaced by the uid that the server gave to the same
+ *   object, so a Job's owner reference points to the existing GitRepo.
+ * - **generations** come from the server too, and are not translated: `observedGeneration`, a Job's annotation `generation` and
+ *   its labels are replayed as recorded, and the server is made to reach the same numbers. A spec is sent only with a recorded
+ *   change of generation, together with the field `spec.recordedGeneration`, so that the generation increases even if the
+ *   recording omits what changed (a bundle's resources). For a skipped generation, only that field is written. A deletion that
+ *   finalizers block increases the generation by itself, as it did in the recording.
  * - **statuses** go to `/status`, everything else to the object.
- * - **finalizers** are played; the end of an object takes away what still holds it. What the garbage collector's finalizers did is
- *   asked for by the deletion's policy.
- * - **Jobs** are immutable and recordings leave out their pods: they get a template that never runs, and no later spec.
- * - **times** (whole values such as 2026-11-23T13:11:38Z) are shifted by the same span, so that the recording begins now; they are
- *   not scaled with the pace, since two polls within a second would then show the same time.
+ * - **finalizers** are replayed, and any that remain are removed when the object is deleted. The effect of the garbage
+ *   collector's finalizers is requested through the deletion's propagation policy.
+ * - **Jobs** are immutable and recordings omit their Pods, so they get a template that never runs, and no later spec.
+ * - **times** (whole values such as 2026-11-23T13:11:38Z) are shifted by the same offset, so that the recording begins now. They
+ *   are not scaled with the speed, because two polls within a second would then show the same time.
  */
 export async function playRecording(address: ApiServerAddress, recording: Recording, options: PlayOptions = {}): Promise<Played> {
   const client = new ApiClient(address);
@@ -44,9 +43,9 @@ export async function playRecording(address: ApiServerAddress, recording: Record
 }
 
 export interface PlayOptions {
-  /** The playback speed: 10 plays a minute in six seconds. If absent, as fast as the server allows. */
+  /** The playback speed: 10 replays a minute in six seconds. If absent, as fast as the server allows. */
   readonly speed?: number;
-  /** What happens outside the cluster, such as a push. It keeps its place among the changes. */
+  /** Actions outside the cluster, such as a push. Each keeps its position in the order of the changes. */
   readonly acts?: readonly Act[];
   readonly signal?: AbortSignal;
 }

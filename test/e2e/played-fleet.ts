@@ -11,7 +11,10 @@ import type { VirtualClock } from "../../src/clock/virtual-clock.ts";
 
 const passMs = 10;
 
-/** A simulated Fleet that goes on by itself, some ten times faster than a real one. Every GitRepo has the repository acme/<its name>. */
+/**
+ * A simulated Fleet that runs by itself, about ten times faster than a real one. Every GitRepo has the repository acme/<its
+ * name>.
+ */
 export class PlayedFleet {
   readonly #fleet: Fleet;
   readonly #git = new Repositories();
@@ -19,7 +22,7 @@ export class PlayedFleet {
   readonly #nowMs: () => number;
   readonly #timer: NodeJS.Timeout | undefined;
 
-  /** Fleet writes into `objects`. With a virtual clock it has the recorded timings, and goes on only when `now` is read. */
+  /** Fleet writes into `objects`. With a virtual clock it has the recorded timings, and advances only when `now` is read. */
   constructor(objects: KubernetesObjects, github: GitHubWorld, clock?: VirtualClock) {
     const now = () => (clock ?? Date).now();
     this.#nowMs = now;
@@ -38,7 +41,7 @@ export class PlayedFleet {
     clearInterval(this.#timer);
   }
 
-  /** To do something to Fleet or its clusters, now. */
+  /** Fleet at the current time, for a test that changes it or its clusters. */
   get now(): Fleet {
     this.#fleet.advance(this.#nowMs());
     return this.#fleet;
@@ -49,7 +52,7 @@ export class PlayedFleet {
     this.now.addGitRepo({ name, repo, pollingIntervalMs: 1_000 });
   }
 
-  /** Pushes a commit and returns its SHA. The repository is made with the first one. */
+  /** Pushes a commit and returns its SHA. The first commit creates the repository. */
   async commit(name: string, outcome: BundleOutcome = { kind: "ok" }, manifest?: string): Promise<string> {
     const parent = this.#git.head(repoOf(name));
     const text = `${name} ${this.#git.count}`;
@@ -70,7 +73,7 @@ export class PlayedFleet {
     return tree !== null && this.now.holds(cluster, name, tree);
   }
 
-  /** Makes what acme/<name> has available to Fleet at another address, of which GitHub knows nothing. */
+  /** Makes the content of acme/<name> available to Fleet at another URL, which does not exist on GitHub. */
   mirror(name: string, repo: string): void {
     const sha = this.#git.head(repoOf(name)) ?? "";
     this.#git.push(repo, { sha, tree: this.#git.tree(repo, sha) ?? new Map() });

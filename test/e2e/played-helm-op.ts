@@ -2,14 +2,17 @@ import type { ObjectPlayer } from "./object-player.ts";
 
 interface Chart {
   readonly version: string;
-  /** Why the agents cannot apply it; absent: it runs. */
+  /** Why the agents cannot apply the chart. If absent, the chart runs. */
   readonly error?: string;
 }
 
 const namespace = "fleet-default";
 const apiVersion = "fleet.cattle.io/v1alpha1";
 
-/** The objects that Fleet 0.16 has for a HelmOp, by its source (simulator/fleet-facts.md §3): the HelmOp, one Bundle of its name, and a BundleDeployment for each cluster. */
+/**
+ * The objects that Fleet 0.16 has for a HelmOp, according to its source (simulator/fleet-facts.md §3): the HelmOp, one Bundle
+ * with the same name, and a BundleDeployment for each cluster.
+ */
 export class PlayedHelmOp {
   readonly #player: ObjectPlayer;
   readonly #name: string;
@@ -43,7 +46,7 @@ export class PlayedHelmOp {
     await this.#report({ Installed: true, Deployed: true, Ready: true, Monitored: true }, { nonModified: false, modifiedStatus });
   }
 
-  /** Fleet takes the Bundle away first. */
+  /** Fleet deletes the Bundle first. */
   async remove(): Promise<void> {
     for (const cluster of this.#clusters) await this.#remove("BundleDeployment", `cluster-${namespace}-${cluster}`);
     await this.#remove("Bundle", namespace);

@@ -7,7 +7,7 @@ export interface ProductOptions {
   readonly kubeconfigPath: string;
   readonly gitHubUrl: string;
   readonly gitHubToken: string;
-  /** Speaks to GitHub as this App, in place of the token. */
+  /** Authenticates to GitHub as this App, instead of with the token. */
   readonly app?: { readonly id: number; readonly privateKey: string };
   /** Shared by the successive containers of one Pod; "" for a standalone process. */
   readonly podUid: string;
@@ -15,7 +15,7 @@ export interface ProductOptions {
   readonly flags?: readonly string[] | undefined;
   /** Additional environment variables. */
   readonly env?: Readonly<Record<string, string>>;
-  /** Starts Signalman in place of this clone's `bin/signalman`. */
+  /** The program that starts Signalman, instead of this clone's `bin/signalman`. */
   readonly program?: string | undefined;
 }
 

@@ -68,7 +68,7 @@ const waiting = () => [
 ];
 
 test.each(["wait", "render", "send"])(
-  "%s calls GitHub through HTTPS_PROXY, unless a range in NO_PROXY has it",
+  "%s calls GitHub through HTTPS_PROXY, unless a range in NO_PROXY contains it",
   async (subcommand) => {
     const { proxy, env } = await behindProxy();
     const args =
@@ -88,7 +88,7 @@ test("the proxy gets GitHub's name, which only the proxy may be able to resolve"
   expect(proxy.asked).toContain(host);
 });
 
-test("setup ends before an App is registered if it could not fetch the keys", async () => {
+test("setup exits before an App is registered if it would not be able to fetch the keys", async () => {
   const { env } = await behindProxy(407);
   const { code, text } = await signalman(["setup", "--port=0"], env).ended;
   expect(code).toBe(1);
@@ -99,7 +99,7 @@ test("setup ends before an App is registered if it could not fetch the keys", as
 
 test("setup fetches the App's keys through the proxy", async () => {
   const { proxy } = await behindProxy();
-  // Without TLS, because the test's browser does not know the authority.
+  // Without TLS, because the test's browser does not trust the certificate authority.
   const { terminal, ended } = signalman(["setup", "--port=0"], { HTTP_PROXY: proxy.url });
   await followManifest(await terminal.page);
   expect(await ended).toMatchObject({ code: 0 });

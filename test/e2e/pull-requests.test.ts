@@ -13,12 +13,15 @@ beforeAll(async () => {
 });
 afterAll(() => gitea?.stop());
 
-test.each(Object.entries(knownStories))("every pull request on Gitea is told what the files say: %s", async (name, story) => {
-  const played = await playVirtually(story, 1, () => giteaTeamHost(gitea, name, firstFiles));
-  expect(complaintLines(played).join("\n")).toBe("");
-});
+test.each(Object.entries(knownStories))(
+  "the report on every pull request on Gitea matches the files: %s",
+  async (name, story) => {
+    const played = await playVirtually(story, 1, () => giteaTeamHost(gitea, name, firstFiles));
+    expect(complaintLines(played).join("\n")).toBe("");
+  },
+);
 
-describe("trouble on Gitea", () => {
+describe("failures of Gitea", () => {
   let count = 0;
   testHostTrouble("gitea", () => giteaTeamHost(gitea, `troubled-${(count += 1)}`, firstFiles));
 });

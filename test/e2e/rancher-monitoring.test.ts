@@ -26,7 +26,7 @@ async function startRancher(route: object, set: readonly string[]) {
   return {
     ...monitoring,
     mails: mailbox.mails,
-    /** Each once, as "on-call@example.com FleetAppFailing pay". */
+    /** Each page once, as "on-call@example.com FleetAppFailing pay". */
     pages: () => [
       ...new Set(mailbox.mails.map(({ to, lines }) => [to, ...named(lines, "alertname"), ...named(lines, "app")].join(" "))),
     ],
@@ -61,7 +61,7 @@ describe.each([
     const arrives = (page: string) => until(page, () => monitoring.pages().includes(page));
     await arrives(nobodyWorks);
     monitoring.scrape([metrics.url]);
-    // Any worse alert would lift Rancher's inhibition.
+    // Any alert of a higher severity would lift Rancher's inhibition.
     await until("the scrape works", async () => (await monitoring.count('ALERTS{severity="critical"}')) === 0);
     metrics.fail("wiki", 'production="true",stage="prod",app_namespace="docs",harm="edited"');
     await arrives("platform@example.com FleetAppEdited wiki");
@@ -74,7 +74,7 @@ describe.each([
   });
 });
 
-test("the guide's trial pages, although no app fails", async () => {
+test("the guide's test alert pages, although no app fails", async () => {
   await using monitoring = await startRancher(rancher.routeWithConfig(), [...install, ...trial]);
   await using metrics = await startMetrics();
   await until("nothing is scraped", () => monitoring.pages().length > 0);

@@ -10,7 +10,7 @@ import { startProduct } from "./product.ts";
 const root = join(import.meta.dirname, "../..");
 const crds = join(root, "deploy/crds");
 
-test("a replica that lacks a permission or a CRD is not ready and says why, until they are added", async () => {
+test("a replica with a missing permission or CRD is not ready and reports why, until they are added", async () => {
   const controlPlane = await startControlPlane();
   onTestFinished(() => controlPlane.stop());
   const client = new ApiClient(controlPlane);

@@ -19,8 +19,8 @@ export const namespace = "fleet-default";
 const token = "e2e-token";
 
 /**
- * The product as a process of its own in a simulated world: API server, Fleet, GitHub, a receiver. Every GitRepo has the repository acme/<its
- * name>, and the receiver tells Notifications apart by their paths, so that many tests can run side by side.
+ * The product as a separate process in a simulated world: API server, Fleet, GitHub, a receiver. Every GitRepo has the repository
+ * acme/<its name>, and the receiver distinguishes Notifications by their paths, so that many tests can run concurrently.
  */
 export class SimulatedStage {
   readonly objects: KubernetesObjects;
@@ -90,7 +90,7 @@ export class SimulatedStage {
     return { KUBECONFIG: join(folder, "kubeconfig"), GITHUB_API_URL: faces[1].url, GITHUB_TOKEN: token };
   }
 
-  /** Does something to Fleet or its clusters, now. */
+  /** Fleet at the current time, for a test that changes it or its clusters. */
   get fleet(): Fleet {
     return this.#parts.fleet.now;
   }
@@ -137,7 +137,7 @@ export class SimulatedStage {
 
   // -- what is visible
 
-  /** "success Deployed to 2/2 clusters": what GitHub shows on a commit for a GitRepo; "" where nothing. */
+  /** What GitHub shows on a commit for a GitRepo, like "success Deployed to 2/2 clusters"; "" if there is no status. */
   status(name: string, sha: string): string {
     const shown = this.github.latestStatuses(`acme/${name}`, sha).get(`fleet/${namespace}/${name}`);
     return shown === undefined ? "" : `${shown.state} ${shown.description}`;
@@ -162,7 +162,7 @@ export class SimulatedStage {
     return events.filter(({ regarding }) => regarding.name === name).map((it) => `${it.type} ${it.reason}: ${it.note}`);
   }
 
-  /** The log's lines of level warn and above that name all of these. */
+  /** The log lines of level warn and above that contain all of these words. */
   warnings(...words: readonly string[]): readonly string[] {
     return this.product.log.filter(
       (line) => /"level":"(warn|error|fatal)"/.test(line) && words.every((word) => line.includes(word)),

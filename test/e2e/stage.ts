@@ -81,12 +81,12 @@ export class Stage {
     await rm(this.#folder, { recursive: true, force: true });
   }
 
-  /** The variables that give the product the rights that deploy/ grants, and no others. */
+  /** The variables that give the product the permissions that deploy/ grants, and no others. */
   get withOwnRights(): Readonly<Record<string, string>> {
     return { KUBECONFIG: join(this.#folder, "kubeconfig") };
   }
 
-  /** With the administrator's rights, unless `env` has `withOwnRights`. */
+  /** The product has the administrator's permissions, unless `env` has `withOwnRights`. */
   startProduct(
     podUid = "",
     env: Readonly<Record<string, string>> = {},
@@ -114,7 +114,7 @@ export class Stage {
     return this.#client;
   }
 
-  /** Puts a recording's repository on GitHub and its Notification, with timing as fast as the play, into the cluster. */
+  /** Creates a recording's repository on GitHub, and its Notification in the cluster, with timing scaled to the replay speed. */
   async prepare(recording: Recording, speed: number): Promise<RecordedHistory> {
     const { namespace, gitrepo, git } = recording.meta;
     const history = new RecordedHistory(git, {});
@@ -133,7 +133,7 @@ export class Stage {
     return history;
   }
 
-  /** Plays a recording at a pace, its pushes to the branch included. */
+  /** Replays a recording at the given speed, including its pushes to the branch. */
   async play(
     recording: Recording,
     { file, history, speed }: { file: string; history: RecordedHistory; speed: number },
@@ -143,8 +143,8 @@ export class Stage {
   }
 
   /**
-   * Goes on polling where a recording ends, as Fleet would, until `isDone`. A process that missed a Job takes later polls in its
-   * place, and the recording may have none left.
+   * Continues polling after a recording ends, as Fleet would, until `isDone`. A process that missed a Job relies on later polls
+   * instead, and the recording may have none left.
    */
   async pollUntil({ meta: { namespace, gitrepo } }: Recording, isDone: () => boolean): Promise<void> {
     const path = `/apis/fleet.cattle.io/v1alpha1/namespaces/${namespace}/gitrepos/${gitrepo}`;
@@ -168,7 +168,7 @@ export class Stage {
     return { statuses, hooks: this.hooks(recording).map((it) => hookOf(it.body)) };
   }
 
-  /** The webhooks about a recording that were answered with 2xx, each id once: a repetition is recognised by it. */
+  /** The webhooks about a recording that got a 2xx response. Each id appears once, because the id identifies a duplicate. */
   hooks({ meta: { gitrepo } }: Recording): readonly { id: string; sequence: number; body: string }[] {
     const byId = new Map<string, { id: string; sequence: number; body: string }>();
     for (const { path, headers, body } of this.receiver.accepted()) {
@@ -181,7 +181,7 @@ export class Stage {
     return [...byId.values()];
   }
 
-  /** Commits on which the same status stands twice in a row. */
+  /** Commits that have the same status twice in a row. */
   repeatedStatuses({ meta: { gitrepo, git } }: Recording): readonly string[] {
     return git.flatMap(({ sha }) => {
       const texts = this.github.statuses(`acme/${gitrepo}`, sha).map((it) => `${it.state} ${it.description}`);
@@ -209,7 +209,10 @@ export async function expected(recording: Recording): Promise<Reported> {
   return { statuses, hooks };
 }
 
-/** A recording in a workspace of its own, so that many can be played side by side: recorded ones all use `fleet-default` and clusters d1 to d3. */
+/**
+ * A recording in its own workspace, so that many can be replayed concurrently: the originals all use `fleet-default` and clusters
+ * d1 to d3.
+ */
 export async function readTestRecording(name: string): Promise<{ recording: Recording; file: string }> {
   const file = join(root, "test/recordings", `${name}.jsonl.gz`);
   const recording = await readRecording(file);
@@ -224,13 +227,13 @@ function destinations(url: string): unknown[] {
   ];
 }
 
-/** "GitRepoReady 51b68556": what a webhook says. */
+/** A summary of a webhook, like "GitRepoReady 51b68556". */
 function hookOf(body: string): string {
   const { type, data } = JSON.parse(body) as { type: string; data: { commit: string | { sha: string } } };
   return `${type} ${typeof data.commit === "string" ? data.commit : data.commit.sha}`;
 }
 
-/** When which commit became the branch's head. */
+/** The time at which each commit became the branch's head. */
 function pushes(file: string): { ms: number; sha: string }[] {
   const lines = gunzipSync(readFileSync(file))
     .toString("utf8")

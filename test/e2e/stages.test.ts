@@ -7,7 +7,7 @@ import { startSampleBoard } from "../support/samples/board.ts";
 import { SimulatedStage } from "./simulated-stage.ts";
 import { until } from "./until.ts";
 
-// The commands that read a live cluster, beside a real process. Only the clusters' labels give stages.
+// Tests the commands that read a live cluster, while a real process runs. Stages come only from the clusters' labels.
 
 let stage: SimulatedStage;
 
@@ -32,7 +32,7 @@ async function shownStages(): Promise<readonly string[]> {
   return apps.flatMap((app) => app.stages.map((it) => `${it.name} ${it.current.state}`));
 }
 
-test("the condition names the spelling that the filter misses", async () => {
+test("the condition suggests the stage's spelling that the filter does not match", async () => {
   await until("the warning is there", () => stage.condition("pay", "Ready").includes("production"));
   expect(stage.condition("pay", "Ready")).toMatch(
     /^True .*Did you mean "production"\?.* Existing stages: "dev", "production"\.$/,
@@ -76,7 +76,7 @@ test("the board lists only a stage's own clusters", async () => {
   expect(await boardClusters("pay")).toEqual(["berlin"]);
 });
 
-test("a lone word in a GitRepo's name hides production neither from render nor from the board", async () => {
+test("a single word in a GitRepo's name does not hide production from render or from the board", async () => {
   const name = "sap-integration";
   stage.notify(name, { destinations: [{ name: "history", history: {} }] });
   await stage.commit(name);

@@ -8,7 +8,7 @@ import { Stage } from "./stage.ts";
 import { until } from "./until.ts";
 
 const namespace = "fleet-default";
-/** A standby looks every 2 s. One that had to wait until the lease runs out would begin after 15 s. */
+/** A standby checks the Lease every 2 s. If it had to wait until the Lease expires, it would begin after 15 s. */
 const atOnceMs = 6_000;
 
 let stage: Stage;
@@ -87,7 +87,7 @@ test("SIGTERM: requests in flight are finished and stored, the Lease is released
   expect(holders.slice(-3)).toEqual([pods[0], "", pods[1]]);
   await fleet.commit("finished");
   await until("the third commit is reported", () => new Set(idsOf(told())).size === 3);
-  // The standby knows that the second message arrived, and does not repeat it.
+  // The stored state shows that the second message arrived, so the standby does not repeat it.
   expect(told()).toHaveLength(3);
 });
 

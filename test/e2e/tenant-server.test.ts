@@ -20,7 +20,7 @@ const now = () => Date.now();
 const repo = "git@127.0.0.1:acme/team/shop.git";
 const [platform, tenant] = ["fleet-default", "team-a"];
 
-/** The product beside a simulated API server. Signalman's own GitHub is on another host than the repository. */
+/** Starts the product with a simulated API server. Signalman's own GitHub is on a different host from the repository. */
 async function startOn(objects: KubernetesObjects): Promise<void> {
   const api = await startKubernetesApi(objects, { now });
   const github = await startGitHubApi(createGitHubWorld({ now }));
@@ -37,7 +37,7 @@ async function startOn(objects: KubernetesObjects): Promise<void> {
   await product.ready();
 }
 
-test("a tenant's apiUrl under the host's name answers history for that tenant alone", async () => {
+test("a tenant's apiUrl under the host's name is used only for that tenant's history queries", async () => {
   const [real, ofTenant] = [await simulatedGitLab(), await simulatedGitLab()];
   onTestFinished(async () => void (await Promise.all([real.close(), ofTenant.close()])));
   const objects = new KubernetesObjects({ nowMs: now() });
@@ -68,13 +68,13 @@ test("a tenant's apiUrl under the host's name answers history for that tenant al
 
   await startOn(objects);
   const first = await push("one");
-  // The tenant comes first, so its account is the first that is known for the repository.
+  // The tenant comes first, so its account is the first one that Signalman sees for the repository.
   report(tenant, ofTenant);
   await until("the tenant's Notification is taken", () => conditions(tenant).includes("Ready"));
   report(platform, real);
   await until("the first commit is reported", () => isDeployed(first));
   const second = await push("two");
-  // The tenant's server does not know the commits. Whoever believes that waits for five minutes.
+  // The tenant's server does not have the commits. A stream that trusted its response would wait for five minutes.
   await until("the second commit is reported", () => isDeployed(second));
   expect(conditions(platform)).not.toContain('"False"');
 });

@@ -3,7 +3,9 @@ import { patienceMs } from "../patience.ts";
 
 const pollMs = 50;
 
-/** Waits until a condition holds; fails after `timeoutMs` and says which one. A condition that throws does not hold yet. */
+/**
+ * Waits until a condition is true. After `timeoutMs`, fails with the condition's name. A condition that throws counts as false.
+ */
 export async function until(what: string, holds: () => boolean | Promise<boolean>, timeoutMs = patienceMs): Promise<void> {
   const endMs = performance.now() + timeoutMs;
   let problem = "";
@@ -18,7 +20,7 @@ export async function until(what: string, holds: () => boolean | Promise<boolean
     } catch (error) {
       problem = ` (${error instanceof Error ? error.message : String(error)})`;
     }
-    // The simulated servers run in this process. A condition that computes for long must leave them most of the time.
+    // The simulated servers run in this process, so a slow condition must leave them most of the CPU time.
     await delay(Math.max(pollMs, 3 * busyMs));
   }
   throw new Error(`not within ${timeoutMs / 1_000} s: ${what}${problem}`);

@@ -36,7 +36,7 @@ interface Ran {
   readonly stderr: string;
 }
 
-/** As a job of GitHub Actions calls it after a push: it knows nothing of the cluster. */
+/** Runs the command as a GitHub Actions job does after a push, without access to the cluster. */
 async function waitFor(sha: string): Promise<Ran> {
   const { promise, resolve: ended } = Promise.withResolvers<Ran>();
   const env = {

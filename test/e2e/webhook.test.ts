@@ -119,7 +119,7 @@ test("a signed, templated request with a Secret header and a custom CA passes a 
       until(error, async () => lastErrorOf(await stage.client.get(`${notifications}/${name}`)).includes(error));
     await says("trusting-nobody", "is not trusted; set its CA in tls.caSecretRef");
     await says("refused", "0.0.0.0 is an unspecified address");
-    // The proxy gets addresses that were checked, and sees nothing of what is sent.
+    // The proxy gets only checked addresses, and cannot see the content of the requests.
     expect(new Set(proxy.asked)).toEqual(new Set([new URL(face.url).host]));
     expect(JSON.stringify(proxy.headers)).not.toContain("x-api-key");
     const lists = ["notifications", "deliveries"].map((it) => `/apis/signalman.dev/v1alpha1/namespaces/${namespace}/${it}`);

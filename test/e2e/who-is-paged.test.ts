@@ -13,8 +13,8 @@ import { startMonitoring } from "./servers/monitoring/monitoring.ts";
 import * as rancher from "./servers/monitoring/rancher.ts";
 import { until } from "./until.ts";
 
-// Each row is played under the virtual clock. The real Prometheus then scrapes what Signalman showed after each step, for all rows
-// at once. They differ in the label `cluster`, as the installations below one Prometheus do.
+// Each row runs under the virtual clock. The real Prometheus then scrapes Signalman's metrics after each step, for all rows at
+// once. The rows differ in the label `cluster`, like installations that share one Prometheus.
 
 function scraped(state: CoreState, row: number): string {
   const lines: string[] = [];
@@ -47,7 +47,7 @@ interface Group {
   readonly alerts: readonly { readonly labels: Record<string, string> }[];
 }
 
-/** PagerDuty has one incident for each of Alertmanager's groups, and calls somebody only if that is not open. */
+/** PagerDuty has one incident for each of Alertmanager's groups, and pages only if that incident is not already open. */
 async function startPager() {
   const [open, calls] = [new Set<string>(), Object.fromEntries(Object.keys(rows).map((it) => [it, 0]))];
   const take = ({ groupKey, status, alerts }: Group) => {
@@ -64,7 +64,7 @@ test.each([
   ["an AlertmanagerConfig", rancher.routeWithConfig()],
   ["Alertmanager's own file", rancher.routeWithFile()],
 ])(
-  "with the guide's route in %s, each row calls as often as the pager's preset, and ends",
+  "with the guide's route in %s, each row pages as often as the pager's preset, and is resolved",
   async (_, route) => {
     let step = 0;
     const metrics = createServer((__, response) => response.end(played.map((it) => it[step] ?? it.at(-1)).join("")));
@@ -77,7 +77,7 @@ test.each([
     monitoring.scrape([getServerUrl(metrics)]);
     await until("the clusters are scraped", async () => (await monitoring.count("signalman_cluster_silent").catch(() => 0)) > 0);
     for (step = 1; played.some((it) => step < it.length); step += 1) {
-      // A needless call would come within a scrape, an evaluation and the group's wait.
+      // An unnecessary page would arrive within a scrape, an evaluation and the group wait.
       await delay(8_000);
       await expect.poll(() => pager.calls, { timeout: 20_000 }).toEqual(dueCalls(step));
     }

@@ -35,7 +35,7 @@ async function writeSecret(stringData: Readonly<Record<string, string>>): Promis
   await shell(`kubectl delete pods --all --namespace=${namespace}`);
 }
 
-test("without its Secret, or with one that lacks a key, it says which variables are missing, and what to do", async () => {
+test("if its Secret or one of the keys is missing, it logs which variables are missing, and what to do", async () => {
   await shell("kubectl apply -k deploy/");
   await untilLogged(/signalman setup.* registers .*Secret signalman-github-app/);
   const { PRIVATE_KEY: _, ...others } = keys;

@@ -70,7 +70,7 @@ test("an uninstall right after the first install deletes the entries, except one
   expect(await added()).toEqual({ kept: plain });
 });
 
-test("a first install that was refused works once the entry is corrected", async () => {
+test("a first install that was rejected works once the entry is corrected", async () => {
   const misplaced = { metadata: { name: "hook", namespace: "absent" }, spec: plain };
   await expect(deploy([misplaced])).rejects.toThrow(
     "notifications[0] has the namespace absent, which does not exist in this cluster",
@@ -80,7 +80,7 @@ test("a first install that was refused works once the entry is corrected", async
   expect(await added()).toEqual({ hook: plain });
 });
 
-test.skipIf(!isKnown)("the latest release's reused values work, and take entries", async () => {
+test.skipIf(!isKnown)("the latest release's reused values work, and entries can be added to them", async () => {
   await shell(`folder=$(mktemp --directory) && trap 'rm -r "$folder"' EXIT
     git archive ${latest}:deploy/chart | tar --extract --directory="$folder"
     ${install} "$folder"`);
@@ -95,7 +95,7 @@ test("the notes do not count an entry that the upgrade removes", async () => {
   expect(await deploy([], suspended)).toContain("every destination is suspended");
 });
 
-test("the notes name each fault of a Secret, and their remedies work as printed", async () => {
+test("the notes name each problem with a Secret, and their remedies work as printed", async () => {
   await shell(`kubectl create secret generic token --namespace=${workspace} --from-literal=other=x`);
   const webhook = {
     urlSecretRef: { namespace, name: "slack", key: "url" },

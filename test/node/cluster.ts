@@ -10,14 +10,17 @@ const execute = promisify(execFile);
 /** The repository's root. */
 export const root = resolve(import.meta.dirname, "../..");
 export const namespace = "signalman";
-/** The workspace of Fleet's that the tests use. */
+/** The Fleet workspace that the tests use. */
 export const workspace = "fleet-default";
 /** Waits until the Deployment's newest Pods are ready and the old ones gone. */
 export const rolledOut = `kubectl rollout status deployment/signalman --namespace=${namespace} --timeout=90s`;
 /** More than any command takes on a busy machine. */
 export const commandMs = 170_000;
 
-/** Runs a command line of bash's in the repository's root, as the cluster's administrator; returns what it printed. `input` comes on its standard input. */
+/**
+ * Runs a bash command line in the repository's root, as the cluster's administrator, and returns its output. `input` is passed on
+ * its standard input.
+ */
 export async function shell(
   line: string,
   { input = "", folder = root }: { input?: string; folder?: string } = {},
@@ -43,7 +46,7 @@ export async function refusal(line: string): Promise<string> {
   return message;
 }
 
-/** An object of Kubernetes', or a list of them, as `kubectl get ARGUMENTS` finds it. */
+/** A Kubernetes object, or a list of them, as `kubectl get ARGUMENTS` returns it. */
 export async function get<T = Pods>(what: string): Promise<T> {
   return JSON.parse(await shell(`kubectl get ${what} --output=json`)) as T;
 }
@@ -52,7 +55,7 @@ export async function apply(...objects: readonly unknown[]): Promise<void> {
   for (const object of objects) await shell("kubectl apply --filename=-", { input: JSON.stringify(object) });
 }
 
-/** A client for the API server with all rights. */
+/** A client for the API server with all permissions. */
 export async function administrator(): Promise<ApiClient> {
   const path = process.env["KUBECONFIG"] ?? "";
   const { clusters } = parse(await readFile(path, "utf8")) as Kubeconfig;
@@ -68,7 +71,7 @@ interface Kubeconfig {
   readonly clusters: readonly [{ readonly cluster: { readonly server: string; readonly "certificate-authority-data": string } }];
 }
 
-/** Removes what another file's tests, or a run that was broken off, left in the cluster. */
+/** Removes what another file's tests, or an interrupted run, left in the cluster. */
 export async function clear(client: ApiClient): Promise<void> {
   const group = "/apis/fleet.cattle.io/v1alpha1";
   const { resources = [] } = (await client.get(group)).body as { resources?: readonly { name: string }[] };
@@ -136,7 +139,7 @@ export async function pods(): Promise<readonly Pod[]> {
 
 export const isReady = ({ status }: Pod) => status.containerStatuses?.[0]?.ready === true;
 
-/** The Pod that has the Lease and works. */
+/** The active Pod, which holds the Lease. */
 export async function holder(): Promise<Pod> {
   let found: Pod | undefined;
   await until("a Pod has the Lease", async () => {
@@ -147,7 +150,7 @@ export async function holder(): Promise<Pod> {
   return found!;
 }
 
-/** `kill -9` of the container's first process, from outside: from inside it cannot be killed. */
+/** Runs `kill -9` on the container's first process from outside, because it cannot be killed from inside. */
 export async function kill({ status }: Pod): Promise<void> {
   const id = status.containerStatuses?.[0]?.containerID.replace("containerd://", "");
   await shell(`ctr tasks kill --signal SIGKILL ${id}`);

@@ -5,11 +5,11 @@ import { apply, namespace, refusal, shell, workspace } from "./cluster.ts";
 import { Reader, runTyped } from "./reader.ts";
 import { Stage } from "./stage.ts";
 
-// The README's install is broken in one way after the other. Each time `doctor` must name that first, and the commands that it
-// prints must mend it. One app is sick all the time.
+// The tests break the README's install in one way after another. Each time, `doctor` must list that problem first, and the
+// commands that it prints must fix it. One app is unhealthy throughout.
 
 let stage: Stage;
-/** What a person would put into the variables that the remedies ask for. */
+/** The values that a user would give to the variables in the remedies. */
 let env: Readonly<Record<string, string>>;
 beforeAll(async () => {
   stage = await Stage.start();
@@ -61,7 +61,7 @@ async function reports(): Promise<void> {
 const inWorkspace = `--namespace=${workspace}`;
 const pages = () => stage.receiver.requests.filter((it) => it.path === "/pagerduty");
 
-test("before the install, it shows the fleet, and its command labels a cluster that Rancher calls otherwise", async () => {
+test("before the install, it shows the fleet, and its command labels a cluster that has another name in Rancher", async () => {
   const readme = new Reader("README.md", "Signalman");
   readme.skips("npm run demo");
   await until("it names the sick app", async () => /search: has an error on .*oslo/.test(await shell("bin/signalman doctor")));
@@ -74,7 +74,7 @@ test("before the install, it shows the fleet, and its command labels a cluster t
   expect(await diagnosis()).toEqual({ exitCode: 0, findings: [] });
 });
 
-test("1: the chart is installed before the GitHub App is made", async () => {
+test("1: the chart is installed before the GitHub App is created", async () => {
   const readme = new Reader("README.md", "Install", env);
   const [, tag = ""] = /signalman:(\S+)/.exec(await shell("grep 'docker build' README.md")) ?? [];
   env = { ...env, TAG: tag };
@@ -92,7 +92,7 @@ test("1: the chart is installed before the GitHub App is made", async () => {
 });
 
 test("2: the pager is applied without its Secret", async () => {
-  // The remedy makes a pager for the real PagerDuty. The node has no way there, and nothing is sent without the Secret.
+  // The remedy creates a pager for the real PagerDuty. The node cannot reach it, and nothing is sent without the Secret.
   await mend("NoPager", "search, shop");
   const url = JSON.stringify([{ op: "add", path: "/spec/destinations/0/webhook/url", value: `${stage.receiverUrl}/pagerduty` }]);
   await shell(`kubectl patch notification pagerduty ${inWorkspace} --type=json --patch='${url}'
@@ -106,7 +106,7 @@ test("2: the pager is applied without its Secret", async () => {
   await isSound();
 });
 
-test("3: the Secret is made again without its label, and a page waits for it", async () => {
+test("3: the Secret is recreated without its label, and a page waits for it", async () => {
   await shell(`kubectl label secret pagerduty ${inWorkspace} signalman.dev/secret-
     kubectl wait notification/pagerduty ${inWorkspace} --for=condition=Delivering=False --timeout=90s`);
   const before = pages().length;
@@ -130,13 +130,13 @@ test("3: the Secret is made again without its label, and a page waits for it", a
   await isSound();
 });
 
-test("4: the Secret has another key", async () => {
+test("4: the Secret has a different key", async () => {
   await shell(`kubectl patch secret pagerduty ${inWorkspace} --patch='{"data":{"routingKey":null,"routing_key":"a2V5"}}'`);
   await mend("SecretMissing", 'has no key "routingKey"');
   await isSound();
 });
 
-test("5: the pager and its Secret are copied to fleet-local, where `send` warns of them", async () => {
+test("5: the pager and its Secret are copied to fleet-local, where `send` warns about them", async () => {
   const copy = (what: string) =>
     `kubectl get ${what} pagerduty ${inWorkspace} --output=yaml | sed '/^  \\(uid\\|resourceVersion\\):/d; s/${workspace}/fleet-local/'`;
   await shell(
@@ -209,6 +209,6 @@ test("11: a tenant has a Deployment with Signalman's label", async () => {
   await isSound();
 });
 
-test("Operating begins with it", async () => {
+test("the guide Operating begins with doctor", async () => {
   expect(await new Reader("docs/guide/operating.md", "Operating").runs("signalman doctor")).toContain("0 errors, 0 warnings.");
 });

@@ -50,7 +50,7 @@ test("docs/guide/upgrading.md upgrades it and rolls it back", async () => {
 test("docs/guide/operating.md uninstalls it: Notifications and Deliveries are kept at first, then removed too", async () => {
   const operations = new Reader("docs/guide/operating.md", "Uninstall");
   await operations.runs("helm uninstall");
-  // Helm returns while the Pods are still ending.
+  // Helm returns while the Pods are still terminating.
   await until("the Pods have ended", async () => !(await left()).some((it) => it.startsWith("pod/")));
   expect((await left()).filter((it) => !it.startsWith("customresourcedefinition"))).toEqual([
     "clusternotification.signalman.dev/deployments",

@@ -20,7 +20,7 @@ const rancher = new Reader("docs/guide/rancher.md", "Rancher");
 let stage: Stage;
 let page: Reader;
 let folder: string;
-/** The kubeconfig of a member of the team in rancher.md, who has no rights at first. */
+/** The kubeconfig of a member of the team in rancher.md, who has no permissions at first. */
 let tenant: string;
 let firstCommit: string;
 beforeAll(async () => {
@@ -65,7 +65,7 @@ test("the page leads from the README's install to a status and a comment", async
   expect(await page.runs("signalman explain")).toContain(firstCommit.slice(0, 7));
 });
 
-test("it leads on to a Slack message, with a tenant's rights for the Notification", async () => {
+test("it continues to a Slack message, with a tenant's permissions for the Notification", async () => {
   await page.runs("kubectl create secret");
   expect(await refusal(`KUBECONFIG=${tenant} kubectl create -f docs/recipes/slack.yaml`)).toContain("Forbidden");
   await rancher.runs("kubectl create rolebinding");
@@ -108,7 +108,7 @@ test("restored into a cluster with new uids, it edits its comments and repeats n
   const backup = await backUp();
 
   await stage.moveRancher();
-  // This install also shows that the image runs as a user such as OpenShift assigns.
+  // This install also shows that the image runs with a user ID like those that OpenShift assigns.
   const user = "--set=podSecurityContext.runAsUser=1000680000,podSecurityContext.runAsGroup=0";
   const install = `helm install signalman deploy/chart --namespace=${namespace} --create-namespace --wait --values=- ${user}`;
   await shell(install, { input: values });
@@ -117,7 +117,7 @@ test("restored into a cluster with new uids, it edits its comments and repeats n
 
   stage.fleet.now.changeGitRepo("shop", { revision: firstCommit });
   await until("the rollback is reported", () => String(comments(2)[0]).includes("was rolled back") && chat().length > 1);
-  // The install announces failures. The rollback gets one new comment, beside the one that was edited.
+  // The install announces failures. The rollback gets one new comment, in addition to the one that was edited.
   await until("the rollback is announced", () => comments(2).length > 1);
   expect(comments(1)).toHaveLength(1);
   expect(comments(2)).toEqual([
@@ -134,7 +134,7 @@ test("the board opens through the service proxy, with all namespaces, and its ac
       sed 's/^  namespace: .*/  namespace: team-b/; /^  resourceVersion:/d; /^  uid:/d' | kubectl create --filename=-`);
   const guide = new Reader("docs/reference/board.md", "The board in the cluster");
   expect(await guide.runs("board.enabled=true")).toContain("Access to the board is blocked");
-  // A policy never shuts out a Pod's own node, and there is only one. So its effect cannot be seen here.
+  // A policy never blocks a Pod's own node, and there is only one node. So its effect cannot be seen here.
   const sources = `kubectl get networkpolicy signalman-board --namespace=${namespace} --output=jsonpath='{.spec.ingress[*].from[*].ipBlock.cidr}'`;
   expect((await shell(sources)).trim()).toBe("");
   await guide.runs("kubectl get nodes");

@@ -128,7 +128,7 @@ async function upgradeQuietly(release: string, text: string, beforeUpgrade = asy
 describe.skipIf(!isKnown)("the last release that its own README installs with `recommended=true`", () => {
   useNewStage();
 
-  test("keeps its settings and its stored data in an upgrade, and tells nothing again", () =>
+  test("keeps its settings and its stored data in an upgrade, and does not notify again", () =>
     upgradeQuietly(beforeByApp, wholeText));
 
   test("gives the next commit the status of its app after `recommended=byApp`", switchToRecommended);
@@ -164,7 +164,7 @@ async function openAlert(): Promise<void> {
 describe.skipIf(!isKnown)("the latest release, installed by its own README with `recommended=byApp`", () => {
   useNewStage();
 
-  test("keeps its statuses by app and its stored data in an upgrade, and tells nothing again", () =>
+  test("keeps its statuses by app and its stored data in an upgrade, and does not notify again", () =>
     upgradeQuietly(latest, appText, openAlert));
 
   test("can then switch to a preset, which resolves the alert that the recipe opened", async () => {

@@ -20,8 +20,8 @@ afterAll(async () => stage?.stop());
 let applied = "";
 
 /**
- * Runs Helm as Fleet's agent does: a dry run first, always with all values, and again after an error.
- * It skips the values that it has last applied. The chart is a clone's, so its image is added, and so is PagerDuty's address.
+ * Runs Helm as Fleet's agent does: a dry run first, always with all values, and again after an error. It skips the values that it
+ * last applied. The chart comes from a clone, so its image is added, and so is PagerDuty's address.
  */
 async function deploy(values: object): Promise<void> {
   const input = JSON.stringify(values);
@@ -35,7 +35,7 @@ async function deploy(values: object): Promise<void> {
         await shell(`helm upgrade --install ${release} --dry-run=${dryRun} --values=- ${pager}`, { input });
       applied = input;
     } catch (error) {
-      // The first install may come to the Notifications before their CRDs are served.
+      // The first install may apply the Notifications before their CRDs are served.
       if (tries === 3 || !String(error).includes("no matches for kind")) throw error;
     }
   }
@@ -47,7 +47,7 @@ const message = 'Deployment.apps "web" is invalid: spec.selector: field is immut
 const pages = () => stage.hooks("pagerduty").map(({ body }) => JSON.parse(body) as unknown);
 const inSlack = (text: string) => stage.hooks("slack").filter(({ body }) => body.includes(text));
 
-test("the values install on a cluster without the CRDs, and the notes miss nothing", async () => {
+test("the values install on a cluster without the CRDs, and the notes report nothing as missing", async () => {
   expect(await shell("kubectl get crds")).not.toContain("signalman.dev");
   await new Reader("README.md", "Install").runs("docker build");
   const env = { GITHUB_API_URL: stage.gitHubUrl, SLACK_URL: `${stage.receiverUrl}/slack`, ROUTING_KEY: "key" };
@@ -74,7 +74,7 @@ test("a failure gets a status, a message in Slack and a page", async () => {
   await until("somebody is paged", () => pages().length > 0);
 });
 
-test("an upgrade with new Pods adds a webhook, repeats nothing, and the open alert still ends", async () => {
+test("an upgrade with new Pods adds a webhook, repeats nothing, and the open alert is still resolved", async () => {
   const webhook = { url: `${stage.receiverUrl}/own`, format: "template", body: '{"ready": "{{gitRepo.name}}"}' };
   const own = {
     metadata: { name: "own", namespace: workspace },

@@ -8,7 +8,7 @@ import { refusal, shell, workspace } from "./cluster.ts";
 import { Reader } from "./reader.ts";
 import { Stage } from "./stage.ts";
 
-// The guide alone leads from the README's install to Slack, to a page for production, and to the cause of a red commit.
+// The guide must be enough to get from the README's install to Slack, to a page for production, and to the cause of a red commit.
 
 const file = "docs/guide/chat-and-paging.md";
 const blocks = readDocuments().find((it) => it.file === file)?.blocks ?? [];
@@ -29,7 +29,7 @@ afterAll(async () => {
 const bodiesAt = (path: string) => stage.receiver.accepted().flatMap((it) => (it.path === path ? it.body : []));
 const pages = () => bodiesAt("/pagerduty").map((it) => JSON.parse(it) as { event_action: string; dedup_key: string });
 
-test("the trial reaches Slack with the words that the page shows", async () => {
+test("the test message reaches Slack with the text that the guide shows", async () => {
   const readme = new Reader("README.md", "Install", { GITHUB_API_URL: stage.gitHubUrl });
   await readme.runs("docker build");
   await readme.runs("bin/signalman setup");
@@ -41,8 +41,8 @@ test("the trial reaches Slack with the words that the page shows", async () => {
   expect(bodiesAt("/slack")).toEqual([expect.stringContaining(firstLine)]);
 });
 
-test("the trial opens an alert, and resolves it", async () => {
-  // The page names `url` for another address of PagerDuty.
+test("the test message opens an alert, and resolves it", async () => {
+  // The guide documents `url` for using a different PagerDuty address.
   const pager = blocks.find(({ text }) => text.includes("preset: pagerduty"))?.text ?? "";
   await writeFile(
     join(folder, "pager.yaml"),
@@ -60,13 +60,13 @@ test("the trial opens an alert, and resolves it", async () => {
   await shell(`kubectl wait notification/pagerduty --namespace=${workspace} --for=condition=Ready`);
 });
 
-test("a commit that fails everywhere pages only for production, says why it is red, and its fix resolves the alert", async () => {
+test("a commit that fails everywhere pages only for production, shows why it is red, and its fix resolves the alert", async () => {
   const message = 'Deployment.apps "web" is invalid: spec.selector: field is immutable';
   const broken = await stage.fleet.commit("shop", { kind: "applyFails", message });
   await until("the status is red", () => stage.status("shop", broken).startsWith("failure"));
   await until("somebody is paged", () => pages().length > 2);
   expect(stage.status("shop", broken)).toContain("field is immutable");
-  // `explain` ends with exit code 1 for a failed commit.
+  // `explain` exits with code 1 for a failed commit.
   expect(await refusal(`bin/signalman explain ${workspace}/shop`)).toContain("field is immutable");
 
   const fixed = await stage.fleet.commit("shop");

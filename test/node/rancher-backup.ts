@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { type Manifest, readManifests } from "../e2e/servers/control-plane/apply.ts";
 import { get, root, shell } from "./cluster.ts";
 
-/** The fields that Signalman's ResourceSet uses. This file stands in for rancher-backup, which reads them. */
+/** The fields that Signalman's ResourceSet uses. This file simulates rancher-backup, which reads them. */
 interface ResourceSet {
   readonly resourceSelectors: readonly Selector[];
   readonly controllerReferences: readonly { readonly resource: string; readonly namespace: string; readonly name: string }[];
@@ -17,7 +17,7 @@ interface Selector {
 
 const [resourceSet] = (await readManifests(join(root, "deploy/rancher-backup.yaml"))) as unknown as [ResourceSet];
 
-/** The objects that the ResourceSet selects, without what ties them to this cluster. */
+/** The objects that the ResourceSet selects, without the fields that are specific to this cluster. */
 export async function backUp(): Promise<readonly Manifest[]> {
   const objects = (await Promise.all(resourceSet.resourceSelectors.map(select))).flat();
   const dropped = { uid: undefined, resourceVersion: undefined, creationTimestamp: undefined };

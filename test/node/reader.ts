@@ -11,7 +11,7 @@ export class Reader {
   readonly #section: string;
   readonly #blocks: string[];
   readonly #env: Readonly<Record<string, string>>;
-  /** Where the commands run. A reader who saves files needs another folder than the clone. */
+  /** Where the commands run. A reader who saves files needs a folder other than the clone. */
   folder = root;
   /** Replaces a block's placeholders, as the reader would. */
   fillIn = (block: string) => block;
@@ -29,12 +29,12 @@ export class Reader {
     return await runTyped(this.fillIn(block), { folder: this.folder, env: { ...this.#env, ...env } });
   }
 
-  /** Passes over the next block, which must contain `subject`. It is for a command that needs no cluster and has its own tests. */
+  /** Skips the next block, which must contain `subject`. Use it for a command that needs no cluster and has its own tests. */
   skips(subject: string): void {
     expect(this.#blocks.shift(), `the next command of ${this.#section}`).toContain(subject);
   }
 
-  /** Fails where commands are left that no test ran. */
+  /** Fails if any commands are left that no test ran. */
   isDone(): void {
     expect(this.#blocks, `commands of ${this.#section} that no test runs`).toEqual([]);
   }

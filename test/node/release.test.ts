@@ -113,7 +113,7 @@ test("the guide's install with that label runs the release's image, and a commit
   await status.runs("signalman explain");
 });
 
-test("the guide leads on to a Slack message, and to a page", async () => {
+test("the guide continues to a Slack message, and to a page", async () => {
   const slack = open(firstHour, "The first Slack message");
   await slack.runs("kubectl create secret");
   await slack.runs("signalman recipe slack");
@@ -146,8 +146,8 @@ test("`doctor` restores a role that was changed by hand, on which Helm 4 alone f
 });
 
 /**
- * Upgrades as Fleet's agent does, with the guide's fleet.yaml. The agent is another field manager than the program `helm`, whose
- * own name cannot be changed. So the fields that `helm` has owned so far get another manager.
+ * Upgrades as Fleet's agent does, with the guide's fleet.yaml. The agent is a different field manager from the program `helm`,
+ * whose own name cannot be changed. So the fields that `helm` has owned so far get a different manager.
  */
 async function deployAsFleet(values: object): Promise<string> {
   await shell(`helm get manifest signalman --namespace=${namespace} |

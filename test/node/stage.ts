@@ -12,7 +12,7 @@ import { administrator, apply, clear, renewClusterUid, root, workspace } from ".
 /** The node's network has this address for everything that is not in the cluster. */
 export const outside = "10.99.0.10";
 
-/** A real one-node Kubernetes, and the world around it: a played Fleet, a simulated GitHub, a receiver of webhooks. */
+/** A real one-node Kubernetes, and the world around it: a simulated Fleet, a simulated GitHub, a receiver of webhooks. */
 export class Stage {
   readonly github: GitHubWorld;
   readonly receiver: ReceiverWorld;
@@ -88,13 +88,13 @@ export class Stage {
     return sha;
   }
 
-  /** "success Deployed to 2/2 clusters": what GitHub shows on a commit; "" where nothing. */
+  /** What GitHub shows on a commit, like "success Deployed to 2/2 clusters"; "" if there is no status. */
   status(name: string, sha: string): string {
     const shown = this.github.latestStatuses(`acme/${name}`, sha).get(`fleet/${workspace}/${name}`);
     return shown === undefined ? "" : `${shown.state} ${shown.description}`;
   }
 
-  /** The webhooks that were accepted for a GitRepo, in order: a repetition is known by its id. */
+  /** The webhooks that were accepted for a GitRepo, in order. Duplicates are recognised by their id. */
   hooks(name: string): readonly ReceivedRequest[] {
     const byId = new Map<string | undefined, ReceivedRequest>();
     for (const request of this.receiver.accepted()) {

@@ -20,13 +20,13 @@ afterAll(async () => {
   await rm(folder, { recursive: true, force: true });
 });
 
-/** Changes what runs while a receiver is down, so that messages wait in Deliveries, and a rollout goes on meanwhile. */
+/** Changes the running version during a rollout and while a receiver is down, so that messages are queued in Deliveries. */
 async function whileMessagesWait(change: () => Promise<void>): Promise<void> {
   stage.receiver.behave({ kind: "status", status: 503 });
   await rollouts.next();
   await until("a message waits", async () => (await waiting()) > 0);
   await change();
-  // The receiver returns only now, or the former version would send the messages itself.
+  // The receiver comes back only now. Otherwise the previous version would send the messages itself.
   await shell(rolledOut);
   stage.receiver.behave({ kind: "ok" });
   await rollouts.areTold();
@@ -66,16 +66,19 @@ test.skipIf(!isKnown)("after an update from the first release, queued messages a
   await update();
 });
 
-test.skipIf(!isKnown)("so they are after a rollback to the latest release", async () => {
+test.skipIf(!isKnown)("after a rollback to the latest release, queued messages are sent once and in order", async () => {
   await whileMessagesWait(() => applyRelease(latest));
   expect(await images()).toEqual([imageOf(latest)]);
 });
 
-test.skipIf(!isKnown)("and after an update from there, once that release has reported a commit by itself", async () => {
-  await rollouts.next();
-  await rollouts.areTold();
-  await update();
-});
+test.skipIf(!isKnown)(
+  "after an update from that release, once it has reported a commit, queued messages are sent once and in order",
+  async () => {
+    await rollouts.next();
+    await rollouts.areTold();
+    await update();
+  },
+);
 
 /** The images of the running Pods. */
 async function images(): Promise<readonly string[]> {

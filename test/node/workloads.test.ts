@@ -14,7 +14,7 @@ import { apply, get, namespace, root, shell, workspace } from "./cluster.ts";
 import { Reader } from "./reader.ts";
 import { Stage, outside } from "./stage.ts";
 
-// The node is the management cluster, and also Fleet's cluster berlin. Fleet is played, so the test applies its manifests.
+// The node is the management cluster, and also Fleet's cluster berlin. Fleet is simulated, so the test applies its manifests.
 
 const page = new Reader("docs/guide/workloads.md", "Pod diagnostics");
 const namespaces = [...Object.keys(cases), "shop"].join(" ");
@@ -102,7 +102,7 @@ test.each(allCases)("%s: the status and the comment name the cause, and the clus
   const said = new RegExp(`${cause.source} \\((?:[^()]*: )?seen on berlin[,)]`);
   const patience = { timeout: 150_000, interval: 500 };
   await expect.poll(() => stage.status(name, commits.get(name)!), patience).toMatch(said);
-  // A comment leaves the restarts out, because each would cost an edit.
+  // A comment omits the restarts, because each would require an edit.
   await expect.poll(() => comment(name), patience).toMatch(new RegExp(said.source.replace(String.raw`, \d+ restarts?`, "")));
 });
 
@@ -148,7 +148,7 @@ test("through a proxy with Rancher's paths, a success shows the image that runs,
     .toMatch(/Cluster berlin could not be read: .*is forbidden.*signalman-workload-reader on that cluster/);
 });
 
-/** Passes the requests for berlin on to the node's API server, with their token. */
+/** Forwards the requests for berlin to the node's API server, with their token. */
 function startRancherProxy(authority: Authority): Promise<HttpFace> {
   const ca = Buffer.from(node["certificate-authority-data"], "base64");
   return startHttpFace(

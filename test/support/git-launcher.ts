@@ -1,6 +1,6 @@
 /**
- * The launcher is a small process that starts git for a worker of the tests. To start a program, Node forks, and a fork takes longer
- * the more memory a process has. A worker has several hundred megabytes, and one story starts git hundreds of times.
+ * The launcher is a small process that starts git for a test worker. To start a program, Node forks, and a fork takes longer the
+ * more memory a process has. A worker has several hundred megabytes, and one story starts git hundreds of times.
  */
 import { fork, type ChildProcess } from "node:child_process";
 import { runGit } from "../../simulator/world/git-process.ts";

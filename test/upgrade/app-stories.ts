@@ -8,8 +8,8 @@ const removed = (app: string) => withoutBundle(`apps/${app}`);
 const names = ["cart", "disks", "mail", "pay", "radio", "wiki"];
 
 /**
- * Takes six apps in two stages through every App event, with statuses by app, a pager and a chat that edits its messages. It ends
- * with open alerts. `onHistory` gets each history that is written.
+ * Takes six apps in two stages through every App event, with statuses by app, a pager and a chat that edits its messages. Alerts
+ * are still open when it finishes. `onHistory` receives each history that is written.
  */
 export async function playAppStory(onHistory: (kept: StoredHistory) => void): Promise<void> {
   const options = { files: apps(...names), status: { scope: "apps" }, workloadAccess: everyCluster };

@@ -8,7 +8,8 @@ import { askHistory, columnsOf } from "../support/samples/ask-history.ts";
 import { readmeInstall } from "../support/samples/readme-install.ts";
 import { type Story, type World, failsMs } from "./open-alerts-world.ts";
 
-// A fleet whose names mislead, and whose stages are in no label `env`. The files of stored/guessed-stages fit only this story.
+// A fleet with misleading names, and without `env` labels for its stages. The files in stored/guessed-stages match only this
+// story.
 
 const displayName = "management.cattle.io/cluster-display-name";
 const clusters = {
@@ -25,7 +26,7 @@ const clusters = {
   "c-x9r3t": { [displayName]: "lisbon", env: "dev" },
 };
 
-/** `on` has clusters, each perhaps with the name of Fleet's target: `CLUSTER=TARGET`. */
+/** `on` lists clusters, each optionally with the name of Fleet's target: `CLUSTER=TARGET`. */
 const gitRepos = [
   { name: "gitops-dev", path: "workbench", apps: ["editor", "forge"], on: ["harbour"] },
   { name: "data-integration", path: "pipes", apps: ["importer", "broker"], on: ["harbour", "c-x9r3t"] },
@@ -101,7 +102,7 @@ const outages = [
   "market/pay c-p5d2m",
 ];
 
-/** Lets apps crash in each kind of place, and blocks ab-testing. */
+/** Crashes apps in each kind of location, and blocks ab-testing. */
 export const playOutages: Story = async (world, notifications, afterStep) => {
   await playInstall(world, { notifications, afterStep });
   await world.merge("Tidy", { "trials/flags/fleet.yaml": "dependsOn: [\n" });
@@ -117,7 +118,7 @@ export async function endOutages(world: World): Promise<void> {
   await world.stage.pass(failsMs);
 }
 
-/** Takes what the receivers have got: the chat's first lines, and the pages as "trigger BUNDLE". */
+/** Removes and returns the received messages: the chat's first lines, and the pages as "trigger BUNDLE". */
 export function takeNews({ posts }: World): readonly string[] {
   const lines = posts
     .splice(0)
@@ -134,7 +135,10 @@ export function series({ stage }: World): readonly string[] {
     .sort();
 }
 
-/** An app's rows in `status`, once the histories that no stream keeps have been marked. Both "failed" and "degraded" are "down". */
+/**
+ * An app's rows in `status`, after the histories that no stream maintains have been marked. Both "failed" and "degraded" are
+ * "down".
+ */
 export function statusRows({ stage }: World, name: string): readonly string[] {
   const [kept, last] = [listKeptHistories(stage.state), { writer: "", sequence: 0, createdMs: 0 }];
   const histories = stage.histories.all.map((history) =>

@@ -18,7 +18,7 @@ const texts = readFileSync(join(import.meta.dirname, "stored/0.1.0-18933d9.jsonl
 const stored = texts.map((text) => ({ before: JSON.parse(text), stream: restoreStream(text)! }));
 const comments = stored.filter(({ stream }) => stream.destinationType === "pullRequestComment" && stream.identity.subject === "");
 
-/** Shows the stream the commit that it has told last, in `phase`. Each range has the pull request 999. */
+/** Gives the stream its last reported commit, in `phase`. Each range has the pull request 999. */
 function firstOutcome({ stream }: (typeof stored)[number], phase: Rollout["phase"]) {
   const [rule, now] = [sampleRule("pullRequestComment"), stream.lastSentMs + 1];
   const rollout = sampleRollout(stream.acknowledged!.commit, phase);
@@ -33,12 +33,12 @@ function firstOutcome({ stream }: (typeof stored)[number], phase: Rollout["phase
 const told = (event: string) =>
   comments.filter(({ stream }) => stream.acknowledged?.event === event && stream.journal.commits.at(-1)?.shows === "ended");
 
-test("a success that was told is no news", () => {
+test("a reported success is not reported again", () => {
   expect(told("GitRepoReady").length).toBeGreaterThan(0);
   for (const it of told("GitRepoReady")) expect(firstOutcome(it, "ready").isNews).toBe(false);
 });
 
-test("a failure that was told is no news, but its end during the upgrade is", () => {
+test("a reported failure is not reported again, but its recovery during the upgrade is reported", () => {
   const failed = told("GitRepoFailed").filter(({ stream }) => stream.ledger.commit !== stream.acknowledged?.commit);
   expect(failed.length).toBeGreaterThan(0);
   for (const it of failed) {
@@ -47,7 +47,7 @@ test("a failure that was told is no news, but its end during the upgrade is", ()
   }
 });
 
-test("the pull requests that were told keep a row, which is green only if they came with the last success", () => {
+test("reported pull requests keep a row, which is green only if they came with the last success", () => {
   const touched = comments.filter(({ before }) => before.touched?.length > 0 && before.queue.length === 0);
   expect(touched.length).toBeGreaterThan(0);
   for (const { before, stream } of touched) {
@@ -65,7 +65,7 @@ test("the ledger begins before the changes that a cluster has missed", () => {
   for (const { before, stream } of missed) expect(stream.ledger.commit).toBe(before.missed[0].after);
 });
 
-test("a waiting message still tells the pull requests that it reverts", () => {
+test("a queued message still reports the pull requests that it reverts", () => {
   const { before } = stored.find((it) => it.before.queue.length > 0)!;
   const pullRequest = { number: 999, mergeCommit: "b", headSha: "", title: "", url: "" };
   const queue = [{ ...before.queue[0], reverts: [{ commit: "b", by: "c", byName: "#2", pullRequest }] }];
@@ -74,7 +74,7 @@ test("a waiting message still tells the pull requests that it reverts", () => {
 });
 
 test.each(["0.1.0-6f65138.jsonl", "0.1.0-200a25b.jsonl"])(
-  "the outcomes that were told in %s are no news, also of changes that have lost lines since",
+  "the outcomes reported in %s are not reported again, even for changes that have since lost lines",
   (file) => {
     const lines = readFileSync(join(import.meta.dirname, "stored", file), "utf8")
       .trimEnd()

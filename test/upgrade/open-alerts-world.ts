@@ -7,7 +7,7 @@ import { VirtualClock } from "../../src/clock/virtual-clock.ts";
 import { gitHubTeamHost, gitHubToken } from "../stories/pull-requests/github-team-host.ts";
 import { VirtualStage } from "../stories/pull-requests/virtual-stage.ts";
 
-// This story has its own few lines of harness, because the files of stored/open-alerts fit only the world that they were written in.
+// This story has its own small harness, because the files in stored/open-alerts match only the world that they were written in.
 
 /** Longer than a check-in, the deadline for Pods and the wait for other apps together. */
 export const failsMs = 1_800_000;
@@ -100,7 +100,7 @@ export type Story = (
   afterStep?: () => Promise<void>,
 ) => Promise<void>;
 
-/** Applies the Notifications, and deploys the GitRepos and one change. Returns a function that plays one more step. */
+/** Applies the Notifications, and deploys the GitRepos and one change. Returns a function that runs one more step. */
 async function begin(...[world, notifications, afterStep]: Parameters<Story>) {
   const { stage, host } = world;
   const step = async (act: () => unknown) => {
@@ -121,7 +121,7 @@ async function begin(...[world, notifications, afterStep]: Parameters<Story>) {
   return step;
 }
 
-/** Lets apps fail in each way. */
+/** Makes apps fail in each way. */
 export const playFailures: Story = async (world, ...rest) => {
   const [{ stage }, step] = [world, await begin(world, ...rest)];
   await step(() => world.merge("Checker 1.1", running("apps/canary-checker", "1.l")));
@@ -130,7 +130,7 @@ export const playFailures: Story = async (world, ...rest) => {
   await step(() => stage.fleet.setWhole(edited, false));
 };
 
-/** Ends each failure of `playFailures`. */
+/** Fixes each failure of `playFailures`. */
 export async function heal(world: World): Promise<void> {
   const { stage } = world;
   for (const it of crashed) stage.fleet.setHealthy(it, true);
@@ -152,14 +152,14 @@ export const playBlocks: Story = async (world, ...rest) => {
   await step(() => fleet.forceSync("tools"));
 };
 
-/** Ends each block of `playBlocks`. */
+/** Unblocks each GitRepo of `playBlocks`. */
 export async function unblock(world: World): Promise<void> {
   for (const it of ["apps/wiki", "scanner/overlays/harbour"]) world.stage.fleet.mishaps.setChartFault(it, null);
   await world.merge("Mend", { "shop/prod/fleet.yaml": "{}\n" });
   await world.stage.pass(failsMs);
 }
 
-/** An app crashes on c2. Then c1 and c2 go silent together, and so share an alert. Later c3 gets an alert of its own. */
+/** An app crashes on c2. Then c1 and c2 go offline together, and so share an alert. Later c3 gets an alert of its own. */
 export const playSilences: Story = async (world, ...rest) => {
   const [{ fleet }, step] = [world.stage, await begin(world, ...rest)];
   await step(() => fleet.addCluster({ name: "c3", labels: { stage: "prod" } }));
@@ -170,7 +170,7 @@ export const playSilences: Story = async (world, ...rest) => {
   }
 };
 
-/** Ends each outage of `playSilences`. */
+/** Reconnects each offline cluster of `playSilences`. */
 export async function reconnect({ stage }: World): Promise<void> {
   for (const it of stage.fleet.clusterNames) stage.fleet.setClusterOnline(it, true);
   stage.fleet.setHealthy(crashed[0]!, true);

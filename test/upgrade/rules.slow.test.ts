@@ -28,7 +28,7 @@ async function releasedResolver(): Promise<typeof resolveRules> {
   return (await import(/* @vite-ignore */ join(folder, "src/core/notification/resolving/resolve.ts"))).resolveRules;
 }
 
-/** Sets each field by chance, to one of its values. */
+/** Randomly sets each field to one of its values. */
 function some(dice: Dice, choices: Record<string, readonly unknown[]>): object {
   return Object.fromEntries(
     Object.entries(choices).flatMap(([name, values]) => (dice.chance(0.3) ? [[name, dice.pick(values)]] : [])),

@@ -10,7 +10,9 @@ import { restoreMemory } from "../../src/core/verdict/tracking/stored-memory.ts"
 const folder = join(import.meta.dirname, "stored");
 const files = readdirSync(folder).filter((it) => it.endsWith(".jsonl"));
 
-/** The fields that must survive an update. Otherwise a message is lost, repeated under another id, or sent again as news. */
+/**
+ * The fields that must survive an upgrade. Otherwise a message is lost, repeated under another id, or sent again as a new update.
+ */
 const survives = ({ identity, sequence, queue, possible, acknowledged, deployedCommit, gate }: StreamState) => ({
   identity,
   sequence,
@@ -33,7 +35,7 @@ test.each(files)("every stream stored by %s is read and keeps its position", (fi
   }
 });
 
-/** An error of Fleet may hold a secret, so it is read anew. It must not be dropped. */
+/** A Fleet error may contain a secret, so its text is processed again when it is read. It must not be dropped. */
 function withErrorsAsFlags(value: unknown): unknown {
   return JSON.parse(JSON.stringify(value, (name, it: unknown) => (name === "message" ? it !== "" : it)));
 }
@@ -63,7 +65,7 @@ describe("the fields that 0.1.0 stored instead of the journal", () => {
   );
 });
 
-test.each(files)("every rollout that %s remembered is read, with its deadlines", (file) => {
+test.each(files)("every rollout that %s stored is read, with its deadlines", (file) => {
   const texts = textsOf(file).flatMap((it) => restoreStream(it)?.rolloutMemory.split("\n").filter(Boolean) ?? []);
   expect(texts.length).toBeGreaterThan(3);
   for (const text of texts) {

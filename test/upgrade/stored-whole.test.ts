@@ -14,14 +14,14 @@ const linesOf = (...path: string[]) =>
     .trimEnd()
     .split("\n");
 
-/** The fields that quote an error of Fleet. It may hold a secret, so a later version may word it anew, but must not drop it. */
+/** The fields that quote a Fleet error. It may contain a secret, so a later version may reword it, but must not drop it. */
 const errorFields = new Set(["message", "failureMessage", "error", "cause", "shownText"]);
 
 function withErrorsAsFlags(json: string): object {
   return JSON.parse(json, (name, value: unknown) => (errorFields.has(name) && typeof value === "string" ? value !== "" : value));
 }
 
-/** The ledger takes the place of these fields: see ledger.test.ts. */
+/** The ledger replaces these fields: see ledger.test.ts. */
 const migrated = new Set([
   "missed",
   "touched",
@@ -34,7 +34,7 @@ const migrated = new Set([
   "departed",
 ]);
 
-/** Releases wrote these for a downgrade to the first one. They repeat what the journal has. */
+/** Releases wrote these to allow a downgrade to the first release. They duplicate the journal. */
 const repeated = new Set(["ran", "mayHaveRan", "runs", "ranBefore", "readyAttempt", "replaced"]);
 
 function withoutMigrated(json: string): string {
@@ -93,10 +93,10 @@ describe.each(readdirSync(join(folder, "histories")))("what %s stored", (file) =
     expect(histories.some((it) => pattern.test(it))).toBe(true);
   });
 
-  test("every stream is written again with all that it had", () => {
+  test("every stream is rewritten without losing data", () => {
     for (const text of streams) {
       const written = storeStream(restoreStream(text)!);
-      // An older journal is packed when it is written, so it is compared as it is read again.
+      // An older journal is packed when it is written, so it is compared after it has been read back.
       const history = hasLedger ? {} : { history: restoreStream(written)?.journal };
       const again = withPlainLists(JSON.stringify({ ...JSON.parse(written), ...history }));
       const before = withPlainLists(hasLedger ? text : withoutMigrated(text));
@@ -104,7 +104,7 @@ describe.each(readdirSync(join(folder, "histories")))("what %s stored", (file) =
     }
   });
 
-  test("every ledger holds its invariants", () => {
+  test("every ledger satisfies its invariants", () => {
     expect(streams.flatMap((it) => brokenInvariants(restoreStream(it)!.ledger))).toEqual([]);
   });
 

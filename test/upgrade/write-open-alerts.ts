@@ -6,10 +6,10 @@ import { pagingProduction, playOutages } from "./guessed-stages.ts";
 import { type LeftBehind, playBlocks, playFailures, playSilences, startWorld } from "./open-alerts-world.ts";
 
 /**
- * `node test/upgrade/write-open-alerts.ts VERSION` keeps what the code in src/ leaves behind while many alerts are open,
- * while GitRepos are blocked, and while clusters are silent.
- * If a change of the simulators makes a file unfit for its world, write it again with the src/, deploy/ and docs/recipes/ of
- * its own version. A file that the present code writes under an earlier version's name proves nothing.
+ * `node test/upgrade/write-open-alerts.ts VERSION` saves the state that the code in src/ leaves behind while many alerts are
+ * open, while GitRepos are blocked, and while clusters are offline. If a file no longer matches its world after a change to the
+ * simulators, regenerate it with the src/, deploy/ and docs/recipes/ of its own version. A file that the current code writes
+ * under an earlier version's name proves nothing.
  */
 const [version = ""] = process.argv.slice(2);
 if (!/^\d+\.\d+\.\d+(-[0-9a-f]{7})?$/.test(version))

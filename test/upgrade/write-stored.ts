@@ -19,9 +19,10 @@ import { besideGitea } from "../stories/replay/beside-gitea.ts";
 import { playAppStory } from "./app-stories.ts";
 
 /**
- * `node test/upgrade/write-stored.ts VERSION`, before a release: keeps what that version stores, one stream of each kind in each of
- * its states and one RolloutHistory in each of its states. They are taken from random worlds, stories of pull requests and of apps, and recordings.
- * Files of earlier versions are never changed: the tests beside this file ask that each later version reads them.
+ * Run `node test/upgrade/write-stored.ts VERSION` before a release. It saves what that version stores: one stream of each kind in
+ * each of its states, and one RolloutHistory in each of its states. They are taken from random worlds, stories of pull requests
+ * and of apps, and recordings. Files of earlier versions are never changed: the tests in this folder require each later version
+ * to read them.
  */
 const [version = ""] = process.argv.slice(2);
 if (!/^\d+\.\d+\.\d+(-[0-9a-f]{7})?$/.test(version)) throw new Error("usage: node test/upgrade/write-stored.ts 1.2.3[-COMMIT]");
@@ -50,7 +51,7 @@ keepStreams(takeSaved(), statesOfApps);
 write(join("stored", `${version}.jsonl`), streams);
 write(join("stored", "histories", `${version}.jsonl`), histories);
 
-/** A list of more than four bundles is stored packed. One of these is sick, and another changes beside it. */
+/** A list of more than four bundles is stored packed. One of these bundles is unhealthy, while another one changes. */
 async function playManyBundles(): Promise<void> {
   const apps = ["cart", "disks", "mail", "pay", "radio", "wiki"];
   await using estate = await startEstate({
@@ -61,7 +62,7 @@ async function playManyBundles(): Promise<void> {
   await estate.merge("Cart", bundles({ "apps/cart": "acme/cart:2" }));
 }
 
-/** A replay prints only the newest rollout of a history. The whole of it is in the memory of its slot. */
+/** A replay prints only the newest rollout of a history. The full history is in the memory of its slot. */
 async function keepReplayedHistories(): Promise<void> {
   const slots = new Map(withSlot.mock.calls.map((it) => [it.arguments[0], it.this as SlotMemories]));
   for (const [slot, memories] of slots) {
@@ -106,12 +107,15 @@ function statesOfStream(text: string): readonly string[] {
   const { ledger, journal } = restoreStream(text)!;
   states.push(...ledger.entries.map((it) => `entry ${it.state.status}`), ...Object.keys(stream).map((name) => `with ${name}`));
   if (ledger.entries.some((it) => it.carrier?.isCopy)) states.push("with a cherry-pick");
-  // Every type of destination stores these parts alike, so one stream for each of their fields is enough.
+  // Every type of destination stores these parts in the same way, so one stream for each of their fields is enough.
   const parts = { ledger, lastRun: journal.lastRun, journal: stream.history };
   return [...states.map((it) => `${destinationType} ${it}`), ...fieldsIn(parts)];
 }
 
-/** The states of a stream in the story of apps. They are kept apart, because a status by app is stored under the type of any status. */
+/**
+ * The states of a stream in the story of apps. They are kept separately, because a status by app is stored under the same type as
+ * any other status.
+ */
 function statesOfApps(text: string): readonly string[] {
   const { destinationType, identity, apps, queue, ledger } = restoreStream(text)!;
   const records = [...(apps?.records.values() ?? [])];
@@ -150,7 +154,7 @@ function keepHistory(kept: StoredHistory): void {
   for (const state of [...states, ...ofBundles]) keep(histories, { state, text, shortLength: 7_000 });
 }
 
-/** The worlds have no destination that keeps a history or remembers values, so these seams add them. */
+/** The worlds have no destination that keeps a history or stores values, so these seams add them. */
 function withHistoryAndThreads(): Seams {
   const stored = new Map<string, StoredHistory>();
   const store: HistoryStore = {

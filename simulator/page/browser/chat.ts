@@ -1,7 +1,10 @@
 import type { ChatMessageView } from "../demo-view.ts";
 import { element, time } from "./element.ts";
 
-/** The messages that Slack has got, drawn as a channel. Only a link to the board works, because the simulated GitHub has no pages. */
+/**
+ * Draws the messages that Slack has received as a channel. Only a link to the board works, because the simulated GitHub has no
+ * pages.
+ */
 export function chat(messages: readonly ChatMessageView[]): readonly HTMLElement[] {
   if (messages.length === 0) return [element("p", { class: "empty" }, "No messages yet.")];
   return [element("ol", {}, ...messages.map(message))];

@@ -1,7 +1,7 @@
 import type { ClusterView, CommitView, DemoView } from "../demo-view.ts";
 import { element, mark, sha, time } from "./element.ts";
 
-/** The clusters, and what each of them really runs, whatever Fleet says. */
+/** The clusters, and what each of them really runs, regardless of what Fleet reports. */
 export function clusters({ clusters, fleet }: DemoView): readonly HTMLElement[] {
   const cards = clusters.map(cluster);
   const claim = fleet.isReady ? "Ready" : "not Ready";

@@ -1,7 +1,7 @@
 import type { CrashView, DemoView, OvertakenView } from "../demo-view.ts";
 import { type Child, element, sha, time } from "./element.ts";
 
-/** The "True" card: how often the clusters bore Signalman's "deployed" out. Fleet's `Ready` is only the comparison. */
+/** The "True" card: how often Signalman's "deployed" matched the clusters. Fleet's `Ready` is shown only for comparison. */
 export function truth({ promises: { naive, signalman } }: DemoView): readonly HTMLElement[] {
   return [
     element("h2", {}, "Accurate"),
@@ -44,7 +44,7 @@ function overtaken({ commit, subject, description }: OvertakenView): HTMLElement
   );
 }
 
-/** The "Nothing lost" card: the webhooks that arrived, and what became of the messages that were pending at a crash. */
+/** The "Nothing lost" card: the webhooks that arrived, and what happened to the messages that were pending at a crash. */
 export function nothingLost({ promises: { crashes, delivered } }: DemoView): readonly Child[] {
   const [newest] = crashes;
   return [

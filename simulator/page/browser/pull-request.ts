@@ -19,7 +19,7 @@ export function pullRequest(shown: PullRequestView | null): readonly HTMLElement
   ];
 }
 
-/** Until there is an outcome, only the merge commit's status shows how far the rollout is. */
+/** Until there is an outcome, only the merge commit's status shows the rollout's progress. */
 function beforeComment({ mergeCommitSha, mergeStatus }: PullRequestView): readonly HTMLElement[] {
   const hint = element("p", { class: "empty" }, "Signalman comments when the change is deployed or fails.");
   if (mergeCommitSha === null || mergeStatus === null) return [hint];

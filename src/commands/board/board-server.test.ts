@@ -37,7 +37,7 @@ test.each([
   for (const path of ["", "view.json"]) expect((await asked(url + path, { headers: { host } })).status).toBe(status);
 });
 
-test("on every address, as in a Pod, it takes any name and answers /healthz", async () => {
+test("on every address, as in a Pod, it accepts any host name and serves /healthz", async () => {
   const { url, isLocal } = await started("0.0.0.0");
   expect(isLocal).toBe(false);
   expect(await asked(`${url}healthz`, { headers: { host: "board.example.com" } })).toMatchObject({ status: 200, text: "ok" });
@@ -49,7 +49,7 @@ test("it only reads, and serves nothing but its own files", async () => {
   for (const path of ["package.json", "..%2f..%2fpackage.json", "main.tsx"]) expect((await asked(url + path)).status).toBe(404);
 });
 
-test("it works below a prefix that the proxy leaves on, and adds the prefix's last slash", async () => {
+test("it works below a prefix that the proxy does not strip, and adds the prefix's trailing slash", async () => {
   const { url } = await started();
   expect((await asked(`${url}tools/board/`)).text).toBe("page");
   expect((await asked(`${url}tools/board/view.json?app=a/b`)).text).toBe('{"app":"a/b"}');
@@ -61,14 +61,14 @@ test("the content policy allows only the page's own files", async () => {
   expect(policy).toMatch(/^default-src 'none'; script-src 'self'; style-src 'self';.* trusted-types 'none'$/);
 });
 
-test("long answers are compressed, and unchanged ones are not sent again", async () => {
+test("long responses are compressed, and unchanged ones are not sent again", async () => {
   const url = `${(await started()).url}board.js`;
   const { bytes, headers } = await asked(url, { headers: { "accept-encoding": "gzip" } });
   expect(gunzipSync(bytes)).toHaveLength(5_000);
   expect(await asked(url, { headers: { "if-none-match": String(headers["etag"]) } })).toMatchObject({ status: 304, text: "" });
 });
 
-test("a defect is logged, and not shown", async () => {
+test("an internal error is logged, and not shown", async () => {
   const { status, text } = await asked(`${(await started()).url}broken.json`);
   expect([status, text.includes("a defect"), errors]).toEqual([500, false, [new Error("a defect")]]);
 });

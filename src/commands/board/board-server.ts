@@ -11,7 +11,7 @@ export interface BoardServerOptions {
   readonly port: number;
   /** The page's files, by name. */
   readonly files: Readonly<Record<string, string>>;
-  /** What the page may ask for, by name. Each result is sent as JSON. */
+  /** The API handlers, by name. Each result is sent as JSON. */
   readonly handlers: Readonly<Record<string, (query: URLSearchParams) => Promise<unknown>>>;
   readonly onError: (error: unknown) => void;
 }
@@ -39,7 +39,7 @@ const compressFromBytes = 2_048;
 
 /**
  * Serves the board. Only the last segment of a path counts, so it works below any prefix, whether or not a proxy strips it.
- * Every answer is whole and short, because a proxy may hold back a stream.
+ * Responses are short and never streamed, because a proxy may buffer a stream.
  */
 export async function startBoardServer(options: BoardServerOptions): Promise<BoardServer> {
   const { host, port } = options;
@@ -80,12 +80,12 @@ async function handleRequest(
   const handler = Object.hasOwn(handlers, name) ? handlers[name] : undefined;
   if (handler !== undefined)
     return await sendBody(request, response, { name, text: JSON.stringify(await handler(new URLSearchParams(query))) });
-  // A prefix needs its last slash, or the page's relative addresses would leave it.
+  // A prefix needs a trailing slash, or the page's relative URLs would resolve outside of it.
   if (/^[\w-]+$/.test(name)) return sendText(response.setHeader("location", `./${name}/${query}`), 302, "");
   sendText(response, 404, "Not found.");
 }
 
-/** The page asks every few seconds, so an answer that it has already is not sent again. */
+/** The page polls every few seconds, so an unchanged body gets a 304. */
 async function sendBody({ headers }: IncomingMessage, response: ServerResponse, { name, text }: { name: string; text: string }) {
   const etag = `W/"${hash("sha1", text)}"`;
   response.setHeader("etag", etag).setHeader("vary", "accept-encoding");

@@ -17,12 +17,12 @@ import { getRecentChangeMs } from "./own-changes.ts";
 import { getAppAddress } from "./stage-views.ts";
 import type { BoardView } from "./views.ts";
 
-/** What a stage lacks may be read from its rollouts, which take about 10 ms for each app to unpack. */
+/** Computing how far a stage is behind may read its rollouts, which take about 10 ms per app to decompress. */
 const pageSize = 150;
-/** A longer menu helps nobody. The address takes any cluster. */
+/** A longer menu is unusable. The URL accepts any cluster. */
 const listedClustersMax = 300;
 
-/** The front page. `sortedApps` is sorted, trouble first. */
+/** The front page. `sortedApps` has the unhealthy apps first. */
 export function buildBoardView(
   sortedApps: readonly HistoryApp[],
   address: BoardAddress,
@@ -32,7 +32,7 @@ export function buildBoardView(
   const { apps: inScope, unlistedCount } = filterByLocation(all, address, present);
   const terms = address.find?.toLowerCase().split(/\s+/);
   const found = terms === undefined ? inScope : inScope.filter((it) => matchesSearch(it, terms));
-  // A search folds nothing away, and a page is never left without any app.
+  // Search results are never folded, and neither are all apps of a page.
   const folded = new Set(terms !== undefined || found.every(mayFold) ? [] : found.filter(mayFold));
   const listed = found.filter((it) => !folded.has(it));
   const changedMs = new Map(listed.map((it) => [it, it.state === "deployed" ? getRecentChangeMs(it, now) : 0]));
@@ -78,7 +78,7 @@ function sortNewestFirstByState(apps: readonly HistoryApp[], changedMs: Readonly
   return [...Map.groupBy(apps, (it) => it.state).values()].flatMap((it) => it.sort(newestFirst));
 }
 
-/** A number beyond the pages, or no number, gives the nearest page. */
+/** A page number that is out of range or invalid gives the nearest page. */
 function paginate(
   apps: readonly HistoryApp[],
   address: BoardAddress,
@@ -89,7 +89,7 @@ function paginate(
   return { onPage: apps.slice((page - 1) * pageSize, page * pageSize), page, pages };
 }
 
-/** A platform team thinks of where an app is installed, and a tenant of where its GitRepos are. */
+/** Both namespaces count: a platform team filters by where an app is installed, and a tenant by where its GitRepos are. */
 function listStageNamespaces({ history: { namespace, bundle } }: HistoryStage): readonly string[] {
   return bundle?.releaseNamespace ? [bundle.releaseNamespace, namespace] : [namespace];
 }

@@ -26,7 +26,7 @@ const shown = (address: BoardAddress, ...histories: readonly RolloutHistory[]) =
     now: firstRolloutMs + 50 * hourMs,
   });
 
-test("an address survives its query, whatever is in it", () => {
+test("any address survives a round trip through its query string", () => {
   const address = { app: "a/helmop/b", target: "eu & us#1", commit: "1.2.3+x" };
   expect(parseBoardAddress(new URLSearchParams(toQueryString(address)))).toEqual(address);
   expect(toQueryString({ app, target: "", commit: "abc" })).toBe("?app=fleet-default/shop&commit=abc");
@@ -44,7 +44,7 @@ describe("the board of 500 GitRepos", () => {
   }));
   const board = (address: BoardAddress) => shown(address, ...histories) as BoardView;
 
-  test("is one page with trouble first, counts all, and unpacks no rollouts", () => {
+  test("is one page with unhealthy apps first, counts all apps, and decompresses no rollouts", () => {
     const view = board({});
     const counts = [
       { state: "failed", count: 1 },
@@ -92,7 +92,7 @@ test("a namespace may also be that of the GitRepo", () => {
   });
 });
 
-test("a cell of a monorepo's app never bears the title of another app's commit", () => {
+test("a cell of a monorepo's app never shows the title of another app's commit", () => {
   const { current, running } = sampleHistory();
   const lastChange = { number: 1, commit: sampleCommit(1), title: "Add wish lists", author: "dana", url: "" };
   for (const own of [{ lastChange }, {}]) {
@@ -132,7 +132,7 @@ describe("the link of a status", () => {
     expect(shown(older, history)).toMatchObject({ rollout: rollouts[2], isCurrent: false, ranUntilMs: rollouts[1]?.deployedMs });
   });
 
-  test("leads to the rollout that brought a commit which Fleet skipped", () => {
+  test("leads to the rollout that included a commit which Fleet skipped", () => {
     expect(at(2)).toMatchObject({ commit: sampleCommit(2), rollout: rollouts[1] });
   });
 
@@ -149,7 +149,7 @@ describe("the link of a status", () => {
     [{ app, target: "prod", commit: sampleCommit(1) }, /Target not found/, { app }],
     [{ app: "fleet-default/shpo" }, /^No history for/, { app }],
     [{ app: "???" }, /^No history for/, {}],
-  ])("says what is not known, and where to go on: %j", (address, title, onward) => {
+  ])("explains what was not found, and links to an alternative: %j", (address, title, onward) => {
     const view = shown(address, history);
     expect(view.kind === "nothing" && [view.title, view.link?.address]).toEqual([expect.stringMatching(title), onward]);
   });
@@ -178,7 +178,7 @@ describe("a name without its namespace", () => {
     ]);
   });
 
-  test("is said to be unknown", () => {
+  test("is reported as unknown", () => {
     expect(shown({ app: "baskte" }, ...histories)).toMatchObject({
       title: "No history for baskte",
       link: { address: { app: "basket" } },
@@ -186,7 +186,7 @@ describe("a name without its namespace", () => {
   });
 });
 
-test("configuration is not folded if it fails, leaves a cluster out, or is all there is", () => {
+test("configuration is not folded if it fails, excludes a cluster, or is all there is", () => {
   const rules = { gitRepo: "rules", repo: "", bundle: { name: "rules", shortName: "rules", isConfiguration: true } } as const;
   const folds = (changes: Partial<RolloutHistory>, others = [sampleHistory()]) =>
     (shown({}, sampleHistory({ ...rules, ...changes }), ...others) as BoardView).apps.some((it) => it.isFolded);

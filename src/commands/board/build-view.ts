@@ -21,11 +21,11 @@ import { buildAppPageSummary } from "./summary.ts";
 import { toPageStage } from "./page-stage.ts";
 import { listPastRollouts, getShownOutcome } from "../../core/history/queries/past-rollouts.ts";
 
-/** An app's view lists this many of the changes that a stage lacks. */
+/** An app's view lists this many of a stage's missing changes. */
 const missingChangesMax = 20;
 
 interface BoardData {
-  /** With each GitRepo as a whole, sorted, trouble first. */
+  /** Includes each GitRepo as a whole. Sorted with the unhealthy apps first. */
   readonly apps: readonly HistoryApp[];
   /** See `listRetiredHistories`. Old links lead to their rollouts. */
   readonly legacy?: readonly RolloutHistory[];
@@ -33,7 +33,6 @@ interface BoardData {
   readonly now: number;
 }
 
-/** The view that an address names. */
 export function buildViewForAddress(address: BoardAddress, data: BoardData): PageView {
   const { now } = data;
   const shown = buildBundleApps(data.apps);
@@ -54,7 +53,7 @@ export function buildViewForAddress(address: BoardAddress, data: BoardData): Pag
   const stage = address.target === undefined ? selectStageForCommit(address, { stages, former: data.legacy ?? [] }) : onTarget[0];
   if (stage !== undefined) {
     const toStageOnPage = (it: HistoryStage) => toPageStage({ name: app.name, stage: it }, shown);
-    // A status without a target is about all stages, and so is the lead of its page.
+    // A status without a target covers all stages, and so does the summary of its page.
     const summaryStages = address.target === undefined && stages.includes(stage) ? stages : [stage];
     return buildRolloutView(toStageOnPage(stage), address, summaryStages.map(toStageOnPage));
   }

@@ -8,7 +8,9 @@ import { capitalize } from "../../core/text/letter-case.ts";
 import { listExcludedClusters } from "./stage-views.ts";
 import type { BoardView } from "./views.ts";
 
-/** The caveats of the front page. Each is said once, because an expired token or an offline cluster concerns a hundred apps alike. */
+/**
+ * The caveats of the front page. Each is shown once, because an expired token or an offline cluster can affect a hundred apps.
+ */
 export function collectBoardCaveats(apps: readonly HistoryApp[]): NonNullable<BoardView["caveats"]> {
   const all = apps.flatMap((app) => app.stages.flatMap(listStageCaveats).map((text) => ({ app, text })));
   return [...Map.groupBy(all, (it) => it.text)].map(([text, group]) => {
@@ -17,7 +19,7 @@ export function collectBoardCaveats(apps: readonly HistoryApp[]): NonNullable<Bo
   });
 }
 
-/** What a reader must know although the stage is deployed. */
+/** Warnings about a stage that is deployed. */
 export function listStageCaveats(stage: HistoryStage): readonly string[] {
   if (stage.state !== "deployed") return [];
   const texts = [
@@ -36,7 +38,7 @@ function describeExcludedClusters(stage: HistoryStage): string {
     : `Excluded clusters, which may be running an older commit: ${formatNameList(names, names.length)}`;
 }
 
-/** A GitRepo can be stuck while each of its bundles runs an older commit well. A block is shown above the apps instead. */
+/** A GitRepo can be stuck while each of its bundles is healthy on an older commit. A block is shown above the apps instead. */
 function describeStuckGitRepo(whole: RolloutHistory | undefined): string {
   if (whole === undefined || whole.blocked !== undefined || hasUnhealthyBundle(whole)) return "";
   const { state, cause } = whole.current;

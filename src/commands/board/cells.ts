@@ -7,10 +7,10 @@ import { isUnchangedSinceFirstSeen } from "./own-changes.ts";
 import { buildStageView, buildStageViews } from "./stage-views.ts";
 import type { StageView } from "./views.ts";
 
-/** A tooltip names this many of the changes that a stage lacks. */
+/** A tooltip lists this many of a stage's missing changes. */
 const missingChangesMax = 3;
 
-/** The clusters that stand in for a stage of these apps, and so may head a column. */
+/** The clusters that serve as the name of a stage of these apps, and so may be a column title. */
 export function findColumnClusters(apps: readonly HistoryApp[]): ReadonlySet<string> {
   const isNamedByClusters = (it: HistoryStage) => (it.isCluster ?? it.name === "") && formatFewClusters(it.history) !== "";
   const stages = apps.flatMap((app) => app.stages).filter(isNamedByClusters);
@@ -31,7 +31,7 @@ export function buildAppCells(app: HistoryApp, { isClusterPage, columnClusters }
     const clusters = columnClusters.size === 0 ? [] : listClusterNames(stage).filter((it) => columnClusters.has(it));
     return {
       ...cell,
-      // The cause of a block stands once, above all apps.
+      // The cause of a block is shown once, above all apps.
       problem: getProblemExceptBlock(stage),
       clusters: clusters.length === 0 ? undefined : clusters,
       ownVersion: selectAppVersion(getObjectName(app.name), cell.current.versions),

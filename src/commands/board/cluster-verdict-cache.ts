@@ -3,7 +3,9 @@ import { describeClusterError } from "../cluster-problem.ts";
 import type { EvaluateStageOptions } from "./evaluate-stage.ts";
 import type { ClustersResponse } from "./views.ts";
 
-/** An answer is kept for ten times as long as it took, within these bounds, so that open pages do not load the API server. */
+/**
+ * A response is cached for ten times as long as it took, within these bounds, so that open pages do not overload the API server.
+ */
 const ttlMs = { min: 1_500, max: 30_000 };
 
 /** The verdicts on the clusters of stages, shared by all open pages. */
@@ -24,7 +26,7 @@ export class ClusterVerdictCache {
     const cached = this.#entries.get(key);
     if (cached !== undefined) return cached.response;
     const forbidden = "Viewing clusters requires permission to list Fleet resources. Ask the cluster admin for access.";
-    // The first view must not wait for the judge and the Notifications' libraries to load.
+    // A dynamic import, so that the first view does not wait for the evaluation code and the Notifications' libraries to load.
     const response = import("./evaluate-stage.ts")
       .then((it) => it.evaluateStageClusters(history, this.#options))
       .catch((error: unknown) => ({

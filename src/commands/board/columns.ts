@@ -40,7 +40,10 @@ export function getStageColumns({ name: app, stages }: AppWithStages): readonly 
   return columns.map((it, index) => ({ ...it, ...(stages[index]?.clusters && { clusters: stages[index].clusters }) }));
 }
 
-/** Divides apps into tables, the longest first. The most usual stages choose first, so that one odd app cannot upset the rest. */
+/**
+ * Groups apps into tables, the longest first. The most common stages are placed first, so that one unusual app does not change
+ * the layout of the rest.
+ */
 export function groupIntoTables<App extends AppWithStages>(apps: readonly App[]): readonly StageTable<App>[] {
   const byColumns = new Map<string, StageTable<App>>();
   for (const app of apps) {
@@ -62,7 +65,10 @@ export function groupIntoTables<App extends AppWithStages>(apps: readonly App[])
     .filter((it) => it.apps.length > 0);
 }
 
-/** The columns of both, in the order of both; none if they share none, disagree on the order, overlap, or are too many. */
+/**
+ * Merges two lists of columns, keeping the order of each. Empty if they share no column, disagree on the order, overlap, or are
+ * too many.
+ */
 function mergeColumns(one: readonly StageColumn[], other: readonly StageColumn[]): readonly StageColumn[] {
   if (hasClusterOverlap(one, other) || hasClusterOverlap(other, one)) return [];
   const [left, right, all] = [[...one], [...other], [] as StageColumn[]];

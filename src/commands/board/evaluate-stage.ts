@@ -32,10 +32,10 @@ export async function evaluateStageClusters(
   const now = clock.now();
   const gitRepo = cluster.gitRepo({ namespace, name }, now);
   const { rules, remarks, stageSources } = await readActiveRules(client, { namespace, name, grants: [] }, signal);
-  // The GitRepo's siblings are not read, so only its history shows that they bear out the stage in its name.
+  // The GitRepo's siblings are not read, so only its history shows that they confirm the stage in its name.
   const naming = { policy: createCommandPolicy([]), stageSources: history.app?.stage === undefined ? stageSources : undefined };
   const live = applyLiveAppNames(gitRepo, cluster, naming);
-  // Another Notification may divide the clusters in another way.
+  // Another Notification may partition the clusters differently.
   const snapshot = { cluster, live, now, stageSources };
   const own = rules
     .filter((it) => getDestinationTraits(it.config.type).keepsRollouts === true)
@@ -58,7 +58,7 @@ export async function evaluateStageClusters(
   };
 }
 
-/** A history of the unnamed target is kept for each stage that its clusters give. */
+/** The unnamed target has one history for each stage of its clusters. */
 function splitByClusterStage(rule: Rule, snapshot: LiveSnapshot): readonly Rule[] {
   const resolver = rule.target === "" ? getLiveStageResolver(rule, snapshot) : undefined;
   if (resolver === undefined || resolver.clusterStages.length === 0) return [rule];

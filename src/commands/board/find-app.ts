@@ -5,7 +5,7 @@ import type { BoardAddress } from "./address.ts";
 import { getAppAddress } from "./stage-views.ts";
 import type { EmptyView } from "./views.ts";
 
-/** An app that an address names, and those of its stages that have the name. */
+/** An app that matches an address, with those of its stages that match. */
 export interface AddressedApp {
   readonly app: HistoryApp;
   readonly stages: readonly HistoryStage[];
@@ -13,7 +13,7 @@ export interface AddressedApp {
 
 const choicesMax = 50;
 
-/** The apps that an address can mean. In `apps`, those of bundles come before whole GitRepos. */
+/** The apps that match an address. In `apps`, those of bundles come before whole GitRepos. */
 export function findAppsByAddress(address: BoardAddress, apps: readonly HistoryApp[]): readonly AddressedApp[] {
   const filterApps = (predicate: (stage: HistoryStage, app: HistoryApp) => boolean) =>
     apps.map((app) => ({ app, stages: app.stages.filter((it) => predicate(it, app)) })).filter((it) => it.stages.length > 0);
@@ -43,7 +43,7 @@ function normalizeName(name: string): string {
   return name.toLowerCase().replaceAll("_", "-");
 }
 
-/** A GitRepo's name stands for the whole of it, and not for each of its bundles. */
+/** A GitRepo's name matches the GitRepo as a whole, and not each of its bundles. */
 function listMatchableNames({ history: { gitRepo, bundle, parent } }: HistoryStage, app: HistoryApp): readonly string[] {
   const names = [app.name, bundle?.name, parent === undefined ? gitRepo : bundle?.shortName];
   return names.flatMap((it) => (it === undefined ? [] : [it, getObjectName(it)]));

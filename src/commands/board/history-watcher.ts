@@ -8,21 +8,22 @@ import { resources } from "../../kubernetes/resources.ts";
 import { watchRolloutHistories } from "../../kubernetes/rollout-histories.ts";
 import { describeHistoryError } from "../history-scope.ts";
 
-/** A half-open connection looks like a quiet one. So a watch that was quiet for this long is opened again before it is believed. */
+/**
+ * A half-open connection looks like an idle one. So a watch that was idle for this long is reopened before its data is trusted.
+ */
 const idleMaxMs = 5_000;
-/** A page waits this long for the server to answer, and is then told that its data may be old. */
+/** A request waits this long for the API server. The page then shows that its data may be stale. */
 const serverTimeoutMs = 3_000;
 const pollIntervalMs = 20;
 
 export interface HistoriesSnapshot {
   /** null before the first list. */
   readonly histories: readonly RolloutHistory[] | null;
-  /** Why they are missing or may be old, with the remedy; "" if they are current, or still being read for the first time. */
+  /** Why they are missing or may be stale, with the remedy; "" if they are current, or still being read for the first time. */
   readonly problem: string;
   readonly lastHeardMs: number;
 }
 
-/** What the board reads with. */
 export interface BoardReadOptions {
   readonly client: KubernetesClient;
   /** "" for all. */
@@ -32,7 +33,7 @@ export interface BoardReadOptions {
   readonly signal: AbortSignal;
 }
 
-/** The histories of a namespace, kept current by one watch, however many pages ask. */
+/** The histories of a namespace, kept current by one watch that all open pages share. */
 export class HistoryWatcher {
   readonly #options: BoardReadOptions;
   readonly #warn: (text: string) => void;
@@ -40,14 +41,14 @@ export class HistoryWatcher {
   readonly #reflector: Reflector<RolloutHistory>;
   /** The values of `#byUid`; null after a change, until they are read again. */
   #all: readonly RolloutHistory[] | null = null;
-  /** Pages that ask at the same time share one reading. */
+  /** Concurrent requests share one read. */
   #pendingRead: Promise<HistoriesSnapshot> | null = null;
-  /** The histories count as current once the server was heard at or after this time. */
+  /** The histories count as current once the server has responded at or after this time. */
   #staleSinceMs: number;
-  /** The count of the watch's failures at the last reading. */
+  /** The watch's failure count at the last read. */
   #seenFailures = 0;
   #watchProblem: ReflectorProblem | null = null;
-  /** The problem of the last reading. The same problem is not printed twice in a row. */
+  /** The problem of the last read. The same problem is not printed twice in a row. */
   #lastProblem = "";
 
   constructor(options: BoardReadOptions, warn: (text: string) => void) {
@@ -74,7 +75,7 @@ export class HistoryWatcher {
     return (this.#all ??= [...this.#byUid.values()]);
   }
 
-  /** Takes a few seconds only if the server is silent. */
+  /** Takes a few seconds only if the server does not respond. */
   read(): Promise<HistoriesSnapshot> {
     return (this.#pendingRead ??= this.#read().finally(() => (this.#pendingRead = null)));
   }
@@ -101,7 +102,7 @@ export class HistoryWatcher {
     return this.#reflector.stats.failures > this.#seenFailures;
   }
 
-  /** A watch that has failed, or has been quiet for long, must be heard again before it is believed. */
+  /** A watch that has failed, or has been idle for long, must receive a response before its data is trusted again. */
   #reopenIfStale(): void {
     const { lastDataMs, failures } = this.#reflector.stats;
     const now = this.#options.clock.now();
@@ -112,14 +113,17 @@ export class HistoryWatcher {
     this.#seenFailures = failures;
   }
 
-  /** Waits until the server is heard, the watch fails, or the time is up. */
+  /** Waits until the server responds, the watch fails, or the timeout expires. */
   async #awaitServer(): Promise<void> {
     const { clock, signal } = this.#options;
     const isTimeUp = () => clock.now() >= this.#staleSinceMs + serverTimeoutMs || signal.aborted;
     while (!this.#isCurrent() && !this.#hasFailedAgain() && !isTimeUp()) await pause({ clock, ms: pollIntervalMs, signal });
   }
 
-  /** Says why the histories are not current. The watch's own advice is for `run`, so a list is tried, as `status` would. */
+  /**
+   * Explains why the histories are not current. The watch's own advice is meant for `run`, so this tries a list request, as
+   * `status` would.
+   */
   async #diagnose(): Promise<string> {
     const { client, namespace, signal } = this.#options;
     const list: KubernetesClient["list"] = (path, options) => client.list(path, { ...options, timeoutMs: serverTimeoutMs });

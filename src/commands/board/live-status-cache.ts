@@ -6,9 +6,11 @@ import { listCheckins, listFleetCounts } from "../../kubernetes/read-live-status
 import { type WriterStatus, checkHistoryWriters } from "../history-writers.ts";
 import type { BoardReadOptions } from "./history-watcher.ts";
 
-/** An answer is kept for ten times as long as it took, within these bounds, so that open pages do not load the API server. */
+/**
+ * A result is cached for ten times as long as it took, within these bounds, so that open pages do not overload the API server.
+ */
 const ttlMs = { min: 3_000, max: 30_000 };
-/** A view waits this long for newer counts. It then shows the former ones, unless they are too old to be called present. */
+/** A view waits this long for newer counts. It then shows the previous ones, unless they are older than `ageMaxMs`. */
 const refreshWaitMs = 500;
 const ageMaxMs = 40_000;
 
@@ -17,7 +19,7 @@ interface FleetStatus extends Pick<LiveStatus, "counts"> {
   readonly checkins: ReadonlyMap<string, number>;
 }
 
-/** Fleet's counts, its check-ins and the Leases of `run`. They are read only while a page asks, and shared by all pages. */
+/** Fleet's counts, its check-ins and the Leases of `run`. They are read only while a page is polling, and shared by all pages. */
 export class LiveStatusCache {
   readonly #options: BoardReadOptions;
   #cached: (FleetStatus & { readonly readMs: number }) | null = null;
@@ -50,7 +52,7 @@ export class LiveStatusCache {
     return this.#writers.result;
   }
 
-  /** The board has seen when a commit came, which Fleet does not say after a poll. */
+  /** Uses the time at which the board first saw a commit, because Fleet does not report that time after a poll. */
   applySettling(read: LiveStatus, histories: readonly RolloutHistory[]): LiveStatus {
     const { present, lags } = markSettlingTargets(read, { histories, now: this.#options.clock.now(), before: this.#lags });
     this.#lags = lags;
@@ -64,7 +66,7 @@ export class LiveStatusCache {
       listFleetCounts(client, namespace, signal),
       listCheckins(client, namespace, signal),
     ]);
-    // A reader without the right would otherwise fill the audit log with refusals.
+    // A user without the permission would otherwise fill the audit log with denied requests.
     const wantedMs = counts.size === 0 ? ttlMs.max : 10 * (clock.now() - readMs);
     this.#refresh.untilMs = clock.now() + Math.min(ttlMs.max, Math.max(ttlMs.min, wantedMs));
     this.#cached = { counts, checkins, readMs };

@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 
 export interface PageFiles {
-  /** The texts by file name. Nothing else is served. */
+  /** The contents by file name. Nothing else is served. */
   readonly texts: Readonly<Record<string, string>>;
   /** The files that the script is made of. The release names their packages in its bill of materials. */
   readonly sources: readonly string[];

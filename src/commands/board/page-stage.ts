@@ -6,7 +6,7 @@ export interface AppInStage {
   readonly stage: HistoryStage;
 }
 
-/** A stage that a page is about. That of a whole GitRepo may have many apps. Any other is its own only app. */
+/** A stage that a page shows. The stage of a whole GitRepo may have many apps. Any other stage has exactly one. */
 export interface PageStage extends AppInStage {
   readonly apps: readonly AppInStage[];
 }

@@ -18,7 +18,7 @@ test("stages share a row unless their outcomes differ", () => {
   ]);
 });
 
-test("a later promotion, and a commit that comes again, have rows of their own", () => {
+test("a later promotion and a redeployed commit have their own rows", () => {
   const after = (ms: number) => rollout(1, { startedMs: rollout(1).startedMs + ms });
   expect(rowsOf({ dev: [after(0)], prod: [after(86_400_000)] })).toHaveLength(2);
   expect(rowsOf({ dev: [after(60_000), after(0)], prod: [after(61_000), after(1_000)] })).toEqual(

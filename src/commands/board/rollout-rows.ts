@@ -1,7 +1,7 @@
 import { getCauseError, joinCauses } from "../../core/history/queries/cause-parts.ts";
 import type { AppStage, ListedRollout } from "./views.ts";
 
-/** A stage that gets a commit later than this was promoted to it, which is a rollout of its own. */
+/** A stage that gets a commit later than this counts as a promotion, which has its own row. */
 const groupWindowMs = 3_600_000;
 
 type StageRollout = ListedRollout & { readonly name: string };

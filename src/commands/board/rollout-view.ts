@@ -9,8 +9,8 @@ import { getShownOutcome } from "../../core/history/queries/past-rollouts.ts";
 import { getObjectName } from "../../core/fleet/helm-op.ts";
 
 /**
- * Statuses link here from every commit, also from one that has no rollout of its own. `summaryStages` are the stages that the
- * lead is about.
+ * Statuses link here from every commit, even one that has no rollout of its own. `summaryStages` are the stages that the summary
+ * covers.
  */
 export function buildRolloutView(
   pageStage: PageStage,
@@ -71,7 +71,7 @@ function getChangedAppNames({ apps }: PageStage, rollout: PastRollout | null): R
   return Object.fromEntries(named);
 }
 
-/** The commit's own rollout, or else the one that brought it as a pull request. */
+/** The commit's own rollout, or else the rollout that included it as the merge commit of a pull request. */
 export function findRolloutByAddress(
   { rollouts, current }: RolloutHistory,
   { commit: requested = "", started }: BoardAddress,

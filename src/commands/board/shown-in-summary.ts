@@ -1,6 +1,6 @@
 import type { PageSummary } from "./views.ts";
 
-/** The longest of the lead's errors that `text` repeats; undefined if it repeats none. A page gives each error only once. */
+/** The longest of the summary's errors that `text` repeats; undefined if it repeats none. A page shows each error only once. */
 export function findErrorInSummary(text: string, { groups }: PageSummary): string | undefined {
   const repeated = groups.flatMap((it) => it.errorLines).filter((it) => containsWholeError(text, it));
   return repeated.toSorted((one, other) => other.length - one.length)[0];

@@ -3,8 +3,8 @@ import { getArtifactName } from "../../core/history/display-texts.ts";
 import type { CommitDescription, Version } from "../../core/history/rollout-history.ts";
 
 /**
- * Orders versions for a place that has room for few. First come those that differ among `others`, then the pin, then what is named
- * like the app. An image goes before its chart, and a sidecar's image after it.
+ * Sorts versions for a label that has room for only a few. First come those that differ among `others`, then the pin, then those
+ * named like the app. The app's image comes before its chart, and a sidecar's image after it.
  */
 export function sortVersionsByRelevance(
   { versions = [] }: CommitDescription,

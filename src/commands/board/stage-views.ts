@@ -10,7 +10,7 @@ import { getUnhealthyCommit } from "./own-changes.ts";
 import type { StageView } from "./views.ts";
 import { mentionsEditedFields } from "../../core/released/cause.ts";
 
-/** The stages of an app, each with at most `listedMax` of the changes or versions that it lacks. */
+/** The stages of an app, each with at most `listedMax` of its missing changes or versions. */
 export function buildStageViews(app: HistoryApp, listedMax: number): readonly StageView[] {
   const missingByStage = new Map(listStageGaps(app).map((it) => [it.to, it]));
   return app.stages.map((stage) => {
@@ -26,13 +26,13 @@ export function buildStageViews(app: HistoryApp, listedMax: number): readonly St
   });
 }
 
-/** It reads the `rollouts` of no healthy stage, because they are unpacked only when they are read. */
+/** Does not read the `rollouts` of a healthy stage, because reading them decompresses them. */
 export function buildStageView(appName: string, stage: HistoryStage): StageView {
   const { name, history, state, present, problem, unseenSinceMs, onCluster } = stage;
   const { target, gate } = history;
   const { clusters: _stored, groups: _groups, ...current } = selectClusterVersions(history.current, stage);
   const { runs: running, pending } = findWhatRuns(appName, stage);
-  // A cluster that was left out may have neither the commit's versions nor its change.
+  // An excluded cluster may have neither the commit's versions nor its change.
   const isExcluded = onCluster !== undefined && running === undefined && current.state === "deployed";
   const commitDetails = isExcluded
     ? { title: "", versions: undefined, lastChange: undefined }
@@ -63,12 +63,14 @@ export function buildStageView(appName: string, stage: HistoryStage): StageView 
   };
 }
 
-/** The names of the clusters that a stage's success did not wait for. The answer about one cluster says that by its state. */
+/**
+ * The names of the clusters that a stage's success did not wait for. A view of one cluster shows that through its state instead.
+ */
 export function listExcludedClusters({ history: { current, clusters = [] }, onCluster }: HistoryStage): readonly string[] {
   return current.state === "deployed" && onCluster === undefined ? clusters.filter((it) => it.isBehind).map((it) => it.name) : [];
 }
 
-/** The address of a rollout. It names the start only if the commit came again later. */
+/** The address of a rollout. It includes the start time only if the commit was deployed again later. */
 export function getRolloutAddress(history: RolloutHistory, rollout: PastRollout): BoardAddress {
   const { commit, startedMs } = rollout;
   const isNewest = history.rollouts.find((it) => it.commit === commit) === rollout;

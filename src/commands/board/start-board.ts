@@ -15,11 +15,14 @@ import { capitalize } from "../../core/text/letter-case.ts";
 import { filterMissedCheckins } from "../history-writers.ts";
 
 export interface RunningBoard extends BoardServer {
-  /** What it reads, in words. */
+  /** What it reads, as text: "all namespaces" or "namespace NAME". */
   readonly scope: string;
 }
 
-/** Follows the histories and serves the page. Rejects without a kubeconfig or a port. `warn` gets each new problem once. */
+/**
+ * Watches the histories and serves the page. Rejects without a kubeconfig or a free port. `warn` is called once for each new
+ * problem.
+ */
 export async function startBoard(settings: Settings, warn: (text: string) => void): Promise<RunningBoard> {
   const connections = new Connections(settings);
   const [client, { texts: files }] = await Promise.all([connections.kubernetes(), loadPageFiles()]);
@@ -65,7 +68,7 @@ export async function startBoard(settings: Settings, warn: (text: string) => voi
   try {
     const onError = (error: unknown) => warn(error instanceof Error ? (error.stack ?? error.message) : String(error));
     const server = await startBoardServer({ host: settings.boardHost, port: settings.boardPort, files, handlers, onError });
-    // The terminal names a problem before anybody opens the page.
+    // Prints any problem to the terminal before anybody opens the page.
     void histories.read().then(({ histories: all }) => all?.length === 0 && warn(describeMissingHistory(namespace)), onError);
     return { ...server, scope, close: async () => void (await Promise.all([server.close(), stop()])) };
   } catch (error) {

@@ -2,11 +2,11 @@ import { type CauseParts, splitCause, getCauseError } from "../../core/history/q
 import type { PageSummaryRow } from "./summary-row.ts";
 import type { PageSummary, PageSummaryGroup } from "./views.ts";
 
-/** With more apps than this, their cause would leave the first screen of a phone. */
+/** More apps than this would push their cause off the first screen of a phone. */
 const appsInGroupMax = 6;
 const groupsMax = 20;
 
-/** Puts the apps with the same fault together. A group stands where its first app would. */
+/** Groups the apps that have the same error. Each group takes the position of its first app. */
 export function groupRowsByError(rows: readonly PageSummaryRow[]): PageSummary {
   const groups = [...Map.groupBy(mergeStageRows(rows), (it) => splitCause(it).problem).values()];
   return { groups: groups.slice(0, groupsMax).map(buildGroup), moreCount: groups.slice(groupsMax).flat().length };
@@ -22,7 +22,10 @@ function mergeStageRows(rows: readonly PageSummaryRow[]): readonly PageSummaryRo
   }));
 }
 
-/** The group gives the fault, and before it what all its causes have there. Each app gives the rest of its own cause. */
+/**
+ * The group shows the error, preceded by the prefix and resource if all its causes share them. Each app shows the rest of its own
+ * cause.
+ */
 function buildGroup(rows: readonly PageSummaryRow[]): PageSummaryGroup {
   const causes = rows.map(splitCause);
   const first = causes[0] as CauseParts;

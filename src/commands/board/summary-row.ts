@@ -9,13 +9,13 @@ import type { AppInStage } from "./page-stage.ts";
 import { getAppAddress } from "./stage-views.ts";
 import type { PageSummaryApp } from "./views.ts";
 
-/** What a lead says of one app in one stage, before the rows are grouped by their causes. */
+/** One app in one stage of a page's summary, before the rows are grouped by cause. */
 export interface PageSummaryRow extends Omit<PageSummaryApp, "detail">, StoredCause {
-  /** Fleet's whole message; "" if it is not known. */
+  /** Fleet's full message; "" if it is unknown. */
   readonly error: string;
 }
 
-/** True if the app fails, waits or is not ready. A rollout that simply goes on is no trouble. */
+/** True if the app is failing, waiting or not ready. A rollout that is progressing normally is not a problem. */
 export function hasStageProblem({ stage: { state, history } }: AppInStage): boolean {
   if (state === "deploying") return history.current.cause !== "";
   return state !== "deployed" && state !== "removed" && state !== "unknown";
@@ -25,7 +25,7 @@ export function hasStageProblem({ stage: { state, history } }: AppInStage): bool
 export function buildCurrentRow(app: AppInStage): PageSummaryRow {
   const { history, state } = app.stage;
   const { current, running, target, rollouts } = history;
-  // Fleet's present status can give the stage another state than its history has. The history's details are then not about it.
+  // Fleet's current status can give the stage a different state than its history has. The history's details then do not apply.
   const isAsStored = state === current.state;
   const failure = isAsStored ? rollouts[0]?.failure : undefined;
   return {
@@ -39,12 +39,12 @@ export function buildCurrentRow(app: AppInStage): PageSummaryRow {
   };
 }
 
-/** What one of its own rollouts did to the app. */
+/** The result of one of the app's own rollouts. */
 export function buildRolloutRow(app: AppInStage, rollout: PastRollout): PageSummaryRow {
   const { history, state } = app.stage;
   const { failure, startedMs, deployedMs, removedMs } = rollout;
   const isStillFailing = failure !== undefined && failure.untilMs === undefined;
-  // A rollout records only failures. So a wait, or trouble that is no failure yet, is taken from the present.
+  // A rollout records only failures. So a wait, or a problem that is not yet a failure, is taken from the current state.
   const hasUnrecordedProblem = !isStillFailing && hasStageProblem(app) && state !== "behind";
   if (rollout === history.rollouts[0] && hasUnrecordedProblem) return buildCurrentRow(app);
   const before = history.rollouts.find((it) => it.startedMs < startedMs && it.deployedMs !== undefined);
@@ -61,7 +61,7 @@ export function buildRolloutRow(app: AppInStage, rollout: PastRollout): PageSumm
   };
 }
 
-/** The former version is given only if the app has moved on from it. */
+/** The previous version is included only if the version has changed. */
 function getNamesAndVersions(
   { name, stage }: AppInStage,
   versions: { before: CommitDescription | undefined; now: CommitDescription },

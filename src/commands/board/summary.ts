@@ -4,9 +4,9 @@ import { hasStageProblem, type PageSummaryRow, buildCurrentRow, buildRolloutRow 
 import { type AppInStage, hasPerAppHistories, type PageStage } from "./page-stage.ts";
 import type { PageSummary } from "./views.ts";
 
-// The lead is what a page begins with: which apps, and why. This file chooses its rows, and their order.
+// The summary is the top of a page: the affected apps, and the causes. This file selects and sorts its rows.
 
-/** The lead of an app's page: what is in trouble now, the worst first. */
+/** The summary of an app's page: the current problems, the worst first. */
 export function buildAppPageSummary(stages: readonly PageStage[]): PageSummary {
   return groupRowsByError(sortWorstFirst(stages.flatMap(listCurrentRows)));
 }
@@ -25,11 +25,11 @@ export interface RolloutInStage {
   readonly stage: PageStage;
   /** null if the commit changed nothing there. */
   readonly rollout: PastRollout | null;
-  /** True if Fleet's objects are about this rollout, so that the present trouble of other apps is beside it. */
+  /** True if Fleet's objects describe this rollout, so that the current problems of other apps are shown with it. */
   readonly isCurrent: boolean;
 }
 
-/** The lead of a rollout's page: the apps that it changed, and then the others that are in trouble. */
+/** The summary of a rollout's page: the apps that it changed, and then the other apps that have a problem. */
 export function buildRolloutPageSummary(stages: readonly RolloutInStage[]): PageSummary {
   const rows = sortWorstFirst(stages.flatMap(listRolloutRows));
   return groupRowsByError([...rows.filter((it) => !it.isUnchanged), ...rows.filter((it) => it.isUnchanged)]);
@@ -47,16 +47,16 @@ function listRolloutRows({ stage, rollout, isCurrent }: RolloutInStage): readonl
   return [toGitRepoRow(buildRolloutRow(stage, rollout), stage, isBlocked), ...rows];
 }
 
-/** An app that the rollout did not change has a row only if it is in trouble, and the cause is known. */
+/** An app that the rollout did not change has a row only if it has a problem with a known cause. */
 function buildUnchangedAppRow(app: AppInStage): PageSummaryRow | [] {
   const row = hasStageProblem(app) ? buildCurrentRow(app) : undefined;
   return row === undefined || row.cause === "" ? [] : { ...row, before: undefined, isUnchanged: true };
 }
 
-/** True if the apps' rows would hide that the GitRepo's rollout has failed, or is still on its way. */
+/** True if the apps' rows would hide that the GitRepo's rollout has failed, or is still in progress. */
 function hidesRolloutOutcome(rows: readonly PageSummaryRow[], { outcome, failure, isHeldUp }: PastRollout): boolean {
   if (failure === undefined) return outcome === "deploying" && rows.every((it) => it.isUnchanged);
-  // What held up an older rollout says nothing about the apps that it changed.
+  // The reason that blocked an older rollout does not apply to the apps that it changed.
   return isHeldUp === true ? rows.length === 0 : rows.every((it) => it.cause === "");
 }
 
@@ -71,9 +71,9 @@ function findAppRollout(app: AppInStage, rollout: PastRollout, gitRepo: PageStag
   const { history } = app.stage;
   const gitRepoHistory = gitRepo.stage.history;
   if (history === gitRepoHistory) return rollout;
-  // Most apps can be told by their times, which saves unpacking their rollouts.
+  // Most apps can be ruled out by their timestamps, which avoids decompressing their rollouts.
   if (history.current.state === "deployed" && history.current.sinceMs < rollout.startedMs) return undefined;
-  // A commit that returns has a second rollout, which must not be taken for this one.
+  // A commit that is deployed again has a second rollout, which must not be confused with this one.
   const laterRollout = gitRepoHistory.rollouts.findLast((it) => it.commit === rollout.commit && it.startedMs > rollout.startedMs);
   const appRollout = history.rollouts.find(
     (it) => it.commit === rollout.commit && it.startedMs < (laterRollout?.startedMs ?? Infinity),

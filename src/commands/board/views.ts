@@ -16,13 +16,13 @@ import type { BoardAddress } from "./address.ts";
 import type { PendingChange } from "../../core/history/queries/what-runs.ts";
 import type { BlockedGitRepo } from "../../core/history/queries/blocks.ts";
 
-/** What the page gets from `view.json`. A view holds only what it shows, because all histories together are many megabytes. */
+/** The response of `view.json`. A view holds only what it shows, because all histories together are many megabytes. */
 export interface ViewResponse {
-  /** The namespace that the board reads, in words. */
+  /** The namespace that the board reads, as display text. */
   readonly scope: string;
   /** Why the view is missing or not current, with the remedy; "" if it is current. */
   readonly problem: string;
-  /** With a problem: when the cluster was last heard. */
+  /** With a problem: when the cluster last responded. */
   readonly lastHeardMs?: number;
   /** Whether `run` still writes the histories. Absent with a problem. */
   readonly writers?: WriterStatus;
@@ -38,22 +38,22 @@ export interface BoardView {
   readonly apps: readonly ListedApp[];
   readonly page: number;
   readonly pages: number;
-  /** How many apps match, by their worst state. Trouble comes first. */
+  /** How many apps match, by their worst state. Unhealthy states come first. */
   readonly counts: readonly { readonly state: StageState; readonly count: number }[];
   /** The first few hundred clusters, to choose one from. */
   readonly clusters: readonly string[];
   /** The namespaces of all apps, to choose one from. */
   readonly namespaces: readonly string[];
-  /** With a cluster: the number of stages that it may have too, because their history does not list all their clusters. */
+  /** With a cluster: the number of other stages that it may belong to, because their history does not list all their clusters. */
   readonly unlistedCount: number;
   /** The GitRepos of the matching apps to which Fleet cannot apply commits. Absent if there are none. */
   readonly blocks?: readonly BlockedGitRepo[];
-  /** What qualifies a "deployed" among the apps that match, and the first names of those that it concerns. */
+  /** Warnings about matching apps that are "deployed", each with the first few names of the affected apps. */
   readonly caveats?: readonly { readonly text: string; readonly apps: string }[];
 }
 
 export interface ListedApp {
-  /** Set if another app has its name: see `describeAppOrigins`. */
+  /** Set if another app has the same name: see `describeAppOrigins`. */
   readonly origin?: string | undefined;
   readonly namespace: string;
   readonly name: string;
@@ -69,7 +69,7 @@ export interface StageView
   extends
     Pick<RolloutHistory, "target" | "gate">,
     Pick<HistoryStage, "name" | "state" | "present" | "problem" | "unseenSinceMs"> {
-  /** The titles are those of the stage's last change. The stored counts are left out, because they are not the present ones. */
+  /** The titles are those of the stage's last change. The stored counts are omitted, because they are not current. */
   readonly current: Omit<CurrentCommit, "clusters">;
   readonly running?: RunningCommit | undefined;
   /** Set while `current` has not reached every cluster. */
@@ -78,34 +78,39 @@ export interface StageView
   readonly ownVersion?: AppVersion | undefined;
   /** Only on the front page: set if the stage has not changed since the history began. */
   readonly isAsFirstSeen?: true | undefined;
-  /** For a bundle in trouble: the commit of its own last rollout. `current.commit` may be a neighbour's later one. */
+  /**
+   * For an unhealthy bundle: the commit of its own last rollout. `current.commit` may be a later commit that changed another
+   * bundle.
+   */
   readonly troubledCommit?: string | undefined;
   /** Set if `name` is that of the stage's only cluster. */
   readonly isCluster?: true | undefined;
   /** Only on the front page: those of its clusters that name some stage on that page. Absent if there are none. */
   readonly clusters?: readonly string[] | undefined;
-  /** Set if `name` only says that the stage has all the app's clusters. */
+  /** Set if `name` is the placeholder "all clusters". */
   readonly isUnnamed?: true | undefined;
   /** Set if the cause names fields that differ from git, for which the rollout's page has a remedy. */
   readonly hasRemedy?: true | undefined;
-  /** One line on clusters that differ from the rest. */
+  /** A one-line note on clusters that differ from the rest. */
   readonly remark?: string | undefined;
-  /** The clusters that a success did not wait for. Absent if there are none. */
+  /** The number of clusters that a success did not wait for. Absent if there are none. */
   readonly leftOutCount?: number | undefined;
-  /** Absent if no cluster is known to be silent. */
+  /** Absent if no cluster is known to have missed its check-ins. */
   readonly silentCount?: number | undefined;
   /** NAMESPACE/GITREPO. */
   readonly app: string;
   /** See `BoardAddress.bundle`. */
   readonly bundle?: string | undefined;
-  /** What the stage before runs and this one does not: the newest few of `count`. Absent if that is known to be nothing. */
+  /**
+   * What the previous stage runs and this one does not: the newest few of `count`. Absent if the stage is known to be up to date.
+   */
   readonly lacks?: Omit<StageGap, "from" | "to"> & { readonly from: string; readonly count: number };
 }
 
-/** What a page begins with: apps, grouped by their cause. */
+/** The top of a page: apps, grouped by their cause. */
 export interface PageSummary {
   readonly groups: readonly PageSummaryGroup[];
-  /** The apps of further groups. */
+  /** The number of apps in the omitted groups. */
   readonly moreCount: number;
 }
 
@@ -117,7 +122,7 @@ export interface PageSummaryGroup {
   readonly cause: string;
   /** The error of each of its apps in one line, as Fleet or the Pods give it. */
   readonly errorLines: readonly string[];
-  /** Fleet's whole messages; "" if they are not known. */
+  /** Fleet's full messages; "" if they are unknown. */
   readonly error: string;
 }
 
@@ -126,15 +131,15 @@ export interface PageSummaryApp {
   readonly name: string;
   readonly address: BoardAddress;
   readonly state: StageState | ListedRollout["outcome"];
-  /** Without those that have no name. */
+  /** Unnamed stages are omitted. */
   readonly stages: readonly string[];
-  /** Set if the state is the present one. */
+  /** Set if the state is the current one. */
   readonly sinceMs?: number | undefined;
   readonly before?: AppVersion | undefined;
   readonly version?: AppVersion | undefined;
-  /** Set if the change left `version` alone, so that `state` is not that of the version. */
+  /** Set if the change did not modify `version`, so that `state` does not describe the version. */
   readonly keepsVersion?: true | undefined;
-  /** What its cause says beyond that of its group, such as its resource and its clusters. */
+  /** The parts of its cause that the group's cause does not have, such as its resource and its clusters. */
   readonly detail: string;
   /** Set on a rollout's page for an app that the rollout did not change. */
   readonly isUnchanged?: true;
@@ -144,11 +149,11 @@ export interface AppView {
   readonly kind: "app";
   readonly namespace: string;
   readonly name: string;
-  /** Or the charts of HelmOps. */
+  /** Repository URLs, or the charts of HelmOps. */
   readonly repos: readonly string[];
   /** Where the timeline begins. It ends now. */
   readonly fromMs: number;
-  /** What is in trouble now. */
+  /** The current problems. */
   readonly lead: PageSummary;
   readonly stages: readonly AppStage[];
 }
@@ -183,25 +188,25 @@ export interface RolloutView {
   readonly kind: "rollout";
   readonly appName: string;
   readonly stage: StageView;
-  /** The apps that the rollout changed, and then those that are in trouble beside it. */
+  /** The apps that the rollout changed, and then the other apps that have a problem. */
   readonly lead: PageSummary;
   /** The names of the apps that the page may mention, by their Bundles. */
   readonly appNames: Readonly<Record<string, string>>;
-  /** The commit that was asked for. It differs from the rollout's if it came with a later commit. */
+  /** The requested commit. It differs from the rollout's if it was deployed with a later commit. */
   readonly commit: string;
   /** null for Fleet's current commit if that has changed nothing. */
   readonly rollout: PastRollout | null;
   /** The rollout's outcome, or without a rollout the stage's state. */
   readonly outcome: PageSummaryApp["state"];
-  /** When another rollout took its place on every cluster, or the GitRepo was deleted. */
+  /** When another rollout replaced it on every cluster, or the GitRepo was deleted. */
   readonly ranUntilMs?: number | undefined;
-  /** True if Fleet's objects are about this rollout. */
+  /** True if Fleet's objects describe this rollout. */
   readonly isCurrent: boolean;
   readonly older?: BoardAddress | undefined;
   readonly newer?: BoardAddress | undefined;
 }
 
-/** There is nothing to show, and the text says what to do about it. */
+/** Shown if there is no data. The text explains what to do. */
 export interface EmptyView {
   readonly kind: "nothing";
   readonly title: string;
@@ -211,5 +216,5 @@ export interface EmptyView {
   readonly choices?: readonly NonNullable<EmptyView["link"]>[];
 }
 
-/** What the page gets from `clusters.json`: the verdict of `explain`, or why there is none. */
+/** The response of `clusters.json`: the verdict of `explain`, or why there is none. */
 export type ClustersResponse = { readonly problem: string } | ExplanationByCluster;

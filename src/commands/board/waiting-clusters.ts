@@ -5,12 +5,12 @@ import type { RolloutView } from "./views.ts";
 type Page = Pick<RolloutView, "lead">;
 type Cluster = ExplanationByCluster["clusters"][number];
 
-/** Clusters that wait for the same. */
+/** Clusters that wait for the same things. */
 interface ClusterRow extends Pick<Cluster, "status" | "waitsFor"> {
   readonly names: readonly string[];
 }
 
-/** The clusters that are not ready, for a page that has given the causes above them. */
+/** The clusters that are not ready. Errors that the page's summary already shows are replaced by "(see above)". */
 export function groupWaitingClusters({ clusters }: Pick<ExplanationByCluster, "clusters">, page: Page): readonly ClusterRow[] {
   const rows = new Map<string, ClusterRow & { names: string[] }>();
   for (const { name, status, waitsFor: reasons } of clusters.filter((it) => it.status !== "ready")) {
@@ -23,7 +23,7 @@ export function groupWaitingClusters({ clusters }: Pick<ExplanationByCluster, "c
   return [...rows.values()];
 }
 
-/** The notes that do not repeat a cause of the lead. */
+/** The notes that do not repeat a cause in the summary. */
 export function omitRepeatedNotes({ notes }: Pick<ExplanationByCluster, "notes">, page: Page): readonly string[] {
   return notes.filter((it) => !isShownInSummary(it, page.lead));
 }

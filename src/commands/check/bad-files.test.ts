@@ -20,7 +20,7 @@ const bad = good.replace("commitStatus", "comitStatus");
 const utf16 = (text: string) => Buffer.from(text, "utf16le").toString("utf8");
 const levels = Array.from({ length: 9 }, (_, index) => `a${index + 1}: &a${index + 1} [${`*a${index}, `.repeat(9)}]`);
 
-/** Files, each with one thing wrong that is no Notification's. */
+/** Files that each have one error that is not specific to Notifications. */
 const badFiles: Readonly<Record<string, string>> = {
   "nothing in it": "",
   "only comments": "# here be Notifications\n",
@@ -177,7 +177,7 @@ test.each([
   expect(checkSource({ file: "-", text, isNamed: true }).findings).toEqual([]);
 });
 
-test("a file whose lines end with CR alone is told so, once", () => {
+test("a file whose lines end with a bare CR gets one error", () => {
   const { findings } = checkSource({ file: "-", text: good.replaceAll("\n", "\r"), isNamed: true });
   expect(findings).toMatchObject([
     { line: 1, message: "This line ends with a bare CR. Save the file with LF or CRLF line endings." },

@@ -42,7 +42,7 @@ export interface CheckedSource {
   /** Syntax that works but has a better alternative. */
   readonly suggestions: readonly CheckFinding[];
   readonly notifications: readonly CheckedNotification[];
-  /** The names of the Secrets beside them. */
+  /** The names of the Secrets in the same source. */
   readonly secrets: readonly string[];
 }
 
@@ -86,7 +86,8 @@ export function checkSource(source: SourceFile): CheckedSource {
       ...toYamlFinding(it, { lines, file }),
       code: "AmbiguousYaml",
     }));
-    // A lost value is the cause of the errors on its line. Without such an error, the rest of it is valid by chance.
+    // A lost value is the cause of the errors on its line. If that line has no error, the remaining value happens to be valid, so
+    // this is only a suggestion.
     const [lostLines, errorLines] = [new Set(lostValueFindings.map((it) => it.line)), new Set(errors.map((it) => it.line))];
     findings.push(
       ...errors.filter((it) => !lostLines.has(it.line)),
@@ -173,7 +174,7 @@ function listObjects(document: Document): readonly FoundObject[] {
   return document.contents === null ? [] : flattenLists({ value, prefix: [], node: document.contents });
 }
 
-/** Flattens Lists. As for kubectl, a List may contain Lists; the depth of the document limits the recursion. */
+/** As for kubectl, a List may contain Lists. The depth of the document limits the recursion. */
 function flattenLists(object: FoundObject): readonly FoundObject[] {
   const { value, prefix, node } = object;
   const { kind, items: values } = toObject(value);

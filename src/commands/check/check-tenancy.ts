@@ -10,7 +10,7 @@ import { compileMatcherWithoutLabels, type SelectedGitRepo } from "../../core/no
 
 /**
  * Finds contexts that belong to others, and changes of final destinations. A context is an error if it names a namespace of the
- * platform or of one of the files. If it names another, only the cluster knows whether that exists, so it gets a suggestion.
+ * platform or of one of the files. Any other namespace may or may not exist in the cluster, so it gets a suggestion.
  */
 export function checkTenancy(checked: readonly CheckedNotification[]): { findings: CheckFinding[]; suggestions: CheckFinding[] } {
   const valid = checked.map(getValidNotification).filter((it) => it !== null);
@@ -33,7 +33,7 @@ export function checkTenancy(checked: readonly CheckedNotification[]): { finding
   return { findings, suggestions };
 }
 
-/** Resolves the Notification for GitRepos that it could select. Returns one problem for each place, by its path. */
+/** Resolves the Notification for GitRepos that it could select. Returns one problem for each field path. */
 function findTenancyProblems(
   configured: Notification,
   { others, isWorkspace }: { others: readonly Notification[]; isWorkspace: (namespace: string) => boolean },
@@ -58,7 +58,7 @@ function findTenancyProblems(
   return new Map(found.toReversed().map((it) => [it.path.join("."), it]));
 }
 
-/** The namespaces that a Notification names. A pattern names none. */
+/** The namespaces that a Notification names literally. Patterns are ignored. */
 function listNamedNamespaces({ identity, spec: { gitRepos = {} } }: Notification): readonly string[] {
   if (identity.kind === "Notification") return [identity.namespace];
   const patterns = "namespaces" in gitRepos ? (gitRepos.namespaces as readonly string[]) : [];

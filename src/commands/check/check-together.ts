@@ -24,9 +24,8 @@ export function checkLimits(checked: readonly CheckedNotification[]): readonly C
 
 /**
  * Finds the problems that depend on all files:
- * - a destination lacks a field, and no higher level provides it
+ * - a destination is missing a field, and no higher level provides it
  * - a template does not render for one of the destination's events
- *
  * A Notification is skipped if what it overrides is invalid, or is named in `overrides` and in no file.
  */
 export function checkTogether(checked: readonly CheckedNotification[]): readonly CheckFinding[] {
@@ -45,13 +44,13 @@ export function checkTogether(checked: readonly CheckedNotification[]): readonly
     // The Notification that has the targets need not be in any file.
     const isTargetProblem = ({ path }: Problem) => path.at(-1) === "targetsFrom" || path.at(-1) === "match";
     const own = notificationProblems.filter((it) => notification.spec.targetsFrom === undefined || !isTargetProblem(it));
-    // Such an override has nothing to check above it, and the chart's ClusterNotification is in no file.
+    // Such an override needs no destinations of its own, and the chart's ClusterNotification is in no file.
     const found = overridesOnlySettings(notification) ? own.filter((it) => it.path.join(".") !== "spec.destinations") : own;
     return [...found, ...findContextConflicts(notification), ...tryTemplates(notification, above)].map((it) => one.locate(it));
   });
 }
 
-/** Finds likely mistakes, such as a name that a `when` waits for in vain. They are no errors. */
+/** Finds likely mistakes, such as a `when` that compares with a name that never occurs. They are not errors. */
 export function checkLikelyMistakes(checked: readonly CheckedNotification[]): readonly CheckFinding[] {
   const { valid, invalid } = splitByValidity(checked);
   const context = { valid, invalid, isComplete: false };

@@ -18,7 +18,7 @@ test("text is file:line:column: message [code]", () => {
   `);
 });
 
-test("json is one object, also where nothing was found", () => {
+test("json is one object, even without findings", () => {
   expect(JSON.parse(formatFindings([finding], { output: "json", notifications: 1 }))).toEqual({
     notifications: 1,
     findings: [finding],
@@ -27,14 +27,14 @@ test("json is one object, also where nothing was found", () => {
   expect(JSON.parse(formatFindings([], { output: "json", notifications: 2 }))).toMatchObject({ notifications: 2, findings: [] });
 });
 
-test("github is one workflow command each, with what ends a property escaped", () => {
+test("github is one workflow command each, with property delimiters escaped", () => {
   expect(formatFindings([finding], { output: "github", notifications: 1 })).toMatchInlineSnapshot(`
     "::error file=a%2Cb%3Ac.yaml,line=9,col=3,title=UnknownField::Unknown field "urll". Did you mean "url"? 100%25 sure.
     "
   `);
 });
 
-test.each(checkOutputs)("no name and no message smuggles a second line, command, colour or JSON value into %s", (output) => {
+test.each(checkOutputs)("no name or message can inject a second line, command, colour or JSON value into %s", (output) => {
   const hostile = 'x\r\n::error::forged\n{"findings":[]}\u2028\u001b[31m\u202e%0A::stop-commands::x';
   const text = formatFindings([{ ...finding, file: hostile, message: hostile }], { output, notifications: 1 });
   for (const control of ["\r", "\u001b"]) expect(text).not.toContain(control);

@@ -2,7 +2,7 @@ import { createRepositoryPolicy } from "../../core/notification/resolving/reposi
 import { resolveRules } from "../../core/notification/resolving/resolve.ts";
 import type { Notification, NotificationProblem } from "../../core/notification/schema/notification.ts";
 
-/** The problems that overrides have only if their namespace has no grant. They are for commands that do not know the grants. */
+/** The problems that overrides have only if their namespace has no grant. For commands that cannot read the grants. */
 export function findGrantWarnings(notifications: readonly Notification[]): readonly NotificationProblem[] {
   const getProblemKey = ({ notification, problem }: NotificationProblem) =>
     JSON.stringify([notification, problem.code, problem.path]);

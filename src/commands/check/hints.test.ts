@@ -63,7 +63,7 @@ describe("plain text", () => {
   });
 });
 
-describe("a missing object names its shape", () => {
+describe("the error for a missing object shows its shape", () => {
   test.each([
     [
       "Notification",

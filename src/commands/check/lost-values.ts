@@ -6,7 +6,7 @@ const expressionKeys: ReadonlySet<unknown> = new Set(["when", "deliveredWhen", "
 const tagMessage = `YAML reads "!" as a tag, and drops it along with the next word. Quote the entire expression, for example when: '!endsFailure'.`;
 const commentMessage = `"#" starts a comment, so this field has no value. Quote the value, for example "#deploys".`;
 
-/** Finds values without quotes whose first character is YAML's own. Nobody who reads the parsed object can see what was lost. */
+/** Finds unquoted values that begin with a YAML indicator (`!` or `#`). The parsed object no longer shows what was dropped. */
 export function findLostValues(document: Document.Parsed, text: string): readonly YamlError[] {
   const found: YamlError[] = [];
   visit(document, {

@@ -3,7 +3,9 @@ import { resolveRules } from "../../core/notification/resolving/resolve.ts";
 import type { Notification, NotificationProblem } from "../../core/notification/schema/notification.ts";
 import { placeholderGitRepo, listSampleGitRepoNames } from "./placeholders.ts";
 
-/** Finds overrides that select the same GitRepo. Files show no GitRepos, so it tries the names and labels that each one asks for. */
+/**
+ * Finds overrides that select the same GitRepo. The files contain no GitRepos, so it tries the names and labels in each selector.
+ */
 export function findOverrideConflicts(valid: readonly Notification[]): readonly NotificationProblem[] {
   const distinct = dedupeNotifications(valid);
   const resolution = resolveRules(distinct);
@@ -19,7 +21,7 @@ export function findOverrideConflicts(valid: readonly Notification[]): readonly 
         resolution.getRules({ ...gitRepo, name }),
       );
     });
-  // Many overrides may name the same GitRepo. Its problems are read once, in the last place at which it is named.
+  // Many overrides may name the same GitRepo. Its problems are read once, at its last occurrence.
   const found = [...new Set(resolved.toReversed())]
     .toReversed()
     .flatMap((it) => it.problems)

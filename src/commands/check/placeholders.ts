@@ -1,9 +1,9 @@
 import type { Notification } from "../../core/notification/schema/notification.ts";
 
-/** Stands for the namespace of a file that leaves it to `kubectl apply -n`. */
+/** Used for a file that leaves its namespace to `kubectl apply -n`. */
 export const placeholderNamespace = "NAMESPACE";
 
-/** Stands for the GitRepos that a Notification selects, which no file shows. */
+/** Represents the GitRepos that a Notification selects, which are not in the files. */
 export const placeholderGitRepo = {
   name: "GITREPO",
   labels: {},
@@ -19,7 +19,7 @@ export function withDefaultNamespace(notification: Notification, namespace: stri
   return { ...notification, identity: { ...identity, namespace: identity.namespace || namespace } };
 }
 
-/** The Notification for all GitRepos, and without what it overrides. */
+/** A copy of the Notification that selects all GitRepos and overrides nothing. */
 export function toStandaloneNotification(notification: Notification): Notification {
   return { ...notification, spec: { ...notification.spec, gitRepos: undefined, overrides: undefined } };
 }

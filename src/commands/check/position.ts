@@ -2,7 +2,7 @@ import { isAlias, isCollection, isMap, isPair, isScalar, type Document, type Lin
 import type { Problem } from "../../core/notification/rule.ts";
 import type { ProblemCode } from "../../core/fields/problem-codes.ts";
 
-/** A place in a file; both count from 1. */
+/** Both count from 1. */
 export interface FilePosition {
   readonly line: number;
   readonly column: number;
@@ -15,7 +15,7 @@ export interface SourceDocument {
   readonly text: string;
 }
 
-/** Problems that concern a key and not its value. */
+/** Problems that apply to a key and not to its value. */
 const keyProblemCodes = new Set<string>([
   "DuplicateHeader",
   "InvalidHeaderName",
@@ -27,7 +27,7 @@ const keyProblemCodes = new Set<string>([
 
 /**
  * The position of a problem. This is the value at its path, except:
- * - the key, if the problem concerns the key
+ * - the key, if the problem applies to the key
  * - a position inside the string, if the problem has `at`
  * - the last existing node of the path, if a field is missing
  */
@@ -44,7 +44,7 @@ interface PathNode {
   readonly node: Node | null;
 }
 
-/** Follows the path as far as it leads. */
+/** Follows the path as far as it exists. */
 function findLastNode(path: Problem["path"], document: Document): PathNode {
   let found: PathNode = { pair: null, node: document.contents };
   for (const key of path) {
@@ -77,7 +77,6 @@ function getValueNode(value: unknown): Node | null {
   return isScalar(node) && node.value === null ? null : node;
 }
 
-/** The position of an offset from the start of the file. */
 export function toFilePosition(offset: number, lines: LineCounter): FilePosition {
   const { line, col } = lines.linePos(offset);
   return { line: Math.max(line, 1), column: Math.max(col, 1) };

@@ -7,7 +7,10 @@ import type { CommandContext } from "../command.ts";
 
 type NotificationFiles = Pick<CheckedSource, "notifications" | "secrets">;
 
-/** Reads at least one valid Notification for another command. What `check` rejects is reported, and gives the exit code instead. */
+/**
+ * Reads at least one valid Notification for another command. If `check` would reject the files, prints the errors and returns the
+ * exit code instead.
+ */
 export async function readNotificationFiles(files: readonly string[], call: CommandContext): Promise<NotificationFiles | number> {
   const sources = await readSources(files, call);
   const unreadable = sources.find((it) => "reason" in it);

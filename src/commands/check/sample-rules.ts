@@ -7,8 +7,9 @@ import type { Rule } from "../../core/notification/rule.ts";
 import { isRuleForStream } from "../../core/state/rule-for-deleted-git-repo.ts";
 
 /**
- * The rules of files for a GitRepo that each of them selects. Overrides for some GitRepos exclude each other. So each one that has
- * a name of its own is applied by itself, and adds the rules that it changes. So is a Notification that a later file repeats.
+ * The rules of the files, for a GitRepo that all of them select. Overrides that select only some GitRepos exclude each other, so
+ * each one with its own name is applied separately and adds the rules that it changes. The same applies to a Notification that a
+ * later file repeats.
  */
 export function resolveSampleRules(resolution: RuleResolution, gitRepo: SelectedGitRepo): ResolvedRules {
   const all = resolution.levels.listVisibleIn(gitRepo.namespace);

@@ -33,7 +33,7 @@ test("events that the destination does not subscribe to are not tried", () => {
   expect(problemOf(failedNames(","), ["GitRepoReady"])).toBe("");
 });
 
-test("events that `when` leaves out are not tried", () => {
+test("events that `when` filters out are not tried", () => {
   const body = '{"first": {{pullRequests.[0].number}}}';
   expect(problemOf(body, ["GitRepoReady"])).toContain("without pull requests");
   expect(problemOf(body, ["GitRepoReady"], "pullRequests.size() > 0")).toBe("");

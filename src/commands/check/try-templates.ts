@@ -49,15 +49,15 @@ function listWebhooks(spec: LevelSpec): readonly LocatedWebhook[] {
 }
 
 interface Body {
-  /** Below `webhook`. */
+  /** Relative to `webhook`. */
   readonly path: Problem["path"];
   readonly source: string;
-  /** A condition of its own, beside the destination's. */
+  /** The body's own condition, in addition to the destination's. */
   readonly when: string;
   readonly render: (message: Message) => unknown;
 }
 
-/** The bodies that are written at this level. `config` is the merge of all levels. */
+/** The bodies that are configured at this level. `config` is the merge of all levels. */
 function listBodies(webhookSpec: WebhookSpec, config: WebhookConfig): readonly Body[] {
   const listRequests = (message: Message) =>
     config.perCommit === true ? listWebhookStatuses(message, ["0".repeat(40)]) : [{ message }];

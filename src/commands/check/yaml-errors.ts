@@ -35,7 +35,7 @@ export function findInvalidCharacter(text: string): YamlError | null {
   return { offset: found.index, message };
 }
 
-/** kubectl divides a file into documents only at lines that end with LF. So such a file is refused, and not converted. */
+/** kubectl splits a file into documents only at lines that end with LF. So such a file is rejected, and not converted. */
 function findBareCarriageReturn(text: string): YamlError | null {
   const offset = text.search(/\r(?![\r\n]|$)/);
   return offset === -1 ? null : { offset, message: "This line ends with a bare CR. Save the file with LF or CRLF line endings." };

@@ -15,7 +15,7 @@ import { logLevels } from "../../settings/settings-table.ts";
 export interface DemoOptions {
   /** The port of the page. 0 picks a free port; null serves no page and no board. */
   readonly port: number | null;
-  /** The level of the product's log that is written to `stderr`; "info" shows errors alone. */
+  /** The level of Signalman's log that is written to `stderr`; "info" shows only errors. */
   readonly logLevel: Settings["logLevel"];
   readonly stderr: Writable;
   readonly signal: AbortSignal;
@@ -27,7 +27,7 @@ export interface DemoEnvironment {
   readonly product: ProductProcess;
   readonly page: DemoPage | null;
   readonly board: RunningBoard | null;
-  /** The kubeconfig's file. */
+  /** The path of the kubeconfig. */
   readonly kubeconfig: string;
   /** Aborted when the user presses a button on the page, which ends the story. */
   readonly takenOver: AbortSignal;
@@ -93,7 +93,7 @@ async function runExplain(accessFlags: readonly string[], signal: AbortSignal): 
   return output.join("");
 }
 
-/** The product's flags and variables. Signalman reaches the simulators on this machine and nothing else. */
+/** Signalman's flags and environment variables. It can reach the simulators on this machine and nothing else. */
 function buildProductOptions(
   world: DemoWorld,
   flags: readonly string[],

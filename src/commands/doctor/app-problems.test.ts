@@ -10,7 +10,7 @@ import { listAppProblems } from "./app-problems.ts";
 
 const looks = 20;
 
-/** A real Fleet as somebody finds it who has not installed Signalman, at evenly spread times until the recording's end. */
+/** A recorded Fleet without Signalman, sampled at even intervals until the recording's end. */
 async function surveysOf(file: string): Promise<readonly FleetSurvey[]> {
   const { meta, changes } = await readRecording(file);
   const endMs = changes.at(-1)?.ms ?? 0;
@@ -39,12 +39,12 @@ test.each([
   expect(kinds.at(-1)).toEqual([]);
 });
 
-test("a rollout that is stuck without an error is not called fine", async () => {
+test("a rollout that is stuck without an error is not reported as healthy", async () => {
   const last = (await surveysOf("test/recordings/0.16.1-29-three-partitions-first-stuck.jsonl.gz")).at(-1);
   expect(last && listAppProblems(last)).toMatchObject([{ kind: "updating" }]);
 });
 
-test.each(globSync("test/recordings/*-02-second-commit.jsonl.gz"))("explain calls the end of %s ready", async (file) => {
+test.each(globSync("test/recordings/*-02-second-commit.jsonl.gz"))("explain reports the end of %s as ready", async (file) => {
   const [{ state, gitRepos, now }] = (await surveysOf(file)).slice(-1) as [FleetSurvey];
   const cluster = new LiveCluster(state.inventory, []);
   const texts = gitRepos.flatMap(({ view }) =>

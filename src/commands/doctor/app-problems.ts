@@ -6,8 +6,8 @@ import { type SurveyedGitRepo, type FleetSurvey, getGitRepoFullName } from "./su
 import { blocksCommit } from "../../core/verdict/reasons/reason-codes.ts";
 
 /**
- * The troubles of apps, the worst first, with their words. Without Signalman's memory the age of a symptom is not known, so most
- * apps do not count as failed before the install.
+ * The kinds of app problems, the worst first, with their labels. Without Signalman's memory the age of a symptom is unknown, so
+ * most apps do not count as failed before the install.
  */
 export const appProblemLabels = {
   failed: "failed",
@@ -33,7 +33,7 @@ export interface DoctorAppProblem {
   readonly clusters: readonly string[];
 }
 
-/** The apps that are in trouble now, those in production first. */
+/** The apps that currently have a problem, those in production first. */
 export function listAppProblems({ gitRepos, now }: FleetSurvey): readonly DoctorAppProblem[] {
   const kinds = Object.keys(appProblemLabels);
   const rank = ({ kind, isProduction }: DoctorAppProblem) => kinds.indexOf(kind) + (isProduction ? 0 : kinds.length);
@@ -86,7 +86,7 @@ function classifyProblem(
   if (status === "failed") return health.kind === "failed" && health.harm === "edited" ? "edited" : "failed";
   if (reduced !== undefined) return "reduced";
   if (symptom !== undefined) return symptomKinds[symptom];
-  // A rollout that Signalman follows fails at its deadline. Any other may have been stuck for weeks.
+  // A rollout that Signalman tracks fails at its deadline. An untracked one may have been stuck for weeks.
   return status === "updating" && !isAgeKnown ? "updating" : null;
 }
 

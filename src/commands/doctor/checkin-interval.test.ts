@@ -31,16 +31,19 @@ test.each<[own: number | null, fleet: number | null, ages: number[], advice: str
   expect(checkins.expectedMs).toBe(expected * 60_000);
 });
 
-test.each([false, true])("agents that keep the former interval need a restart of Fleet (installed: %s)", async (isInstalled) => {
-  const stage = isInstalled ? await withInstall(await start()) : await start("signalman.dev");
-  stage.fleetConfig("v0.16.1", "1m");
-  for (const name of ["east", "west"]) stage.cluster(name, { env: "prod" }, new Date(Date.now() - 360_000).toISOString());
-  const { stdout } = await stage.doctor();
-  expect(stdout).toContain(restart);
-  expect(stdout).not.toMatch(/AGENT_CHECKIN_INTERVAL|^Clusters /m);
-});
+test.each([false, true])(
+  "agents that keep the previous interval need a restart of Fleet (installed: %s)",
+  async (isInstalled) => {
+    const stage = isInstalled ? await withInstall(await start()) : await start("signalman.dev");
+    stage.fleetConfig("v0.16.1", "1m");
+    for (const name of ["east", "west"]) stage.cluster(name, { env: "prod" }, new Date(Date.now() - 360_000).toISOString());
+    const { stdout } = await stage.doctor();
+    expect(stdout).toContain(restart);
+    expect(stdout).not.toMatch(/AGENT_CHECKIN_INTERVAL|^Clusters /m);
+  },
+);
 
-test("a cluster whose redeployed agent never started is silent", async () => {
+test("a cluster whose redeployed agent never started is offline", async () => {
   const stage = await start("signalman.dev");
   const conditions = [{ type: "Imported", status: "True", lastUpdateTime: "2026-01-04T13:00:56Z" }];
   const put = (name: string, summary: object) =>

@@ -8,17 +8,17 @@ import { isValidCheckinInterval } from "./helm-values.ts";
 import type { FleetObjects } from "./read-fleet.ts";
 import type { RemedyBuilder, DoctorRemedy } from "./remedies.ts";
 
-// Agents keep their former interval until Fleet's controller restarts, so its ConfigMap is compared with their check-ins.
+// Agents keep their previous interval until Fleet's controller restarts, so its ConfigMap is compared with their check-ins.
 
 /** Signalman's interval, and the one in Fleet's ConfigMap. Each is null if it is not known. */
 type Intervals = Readonly<Record<"ownMs" | "fleetMs", number | null>>;
 
 export interface CheckinComparison extends Intervals {
-  /** The clusters whose last check-in is too old for the ConfigMap's interval, but not for the former one. */
+  /** The clusters whose last check-in is too old for the ConfigMap's interval, but not for the previous one. */
   readonly overdue: readonly string[];
   /** True if at least half of the running agents are overdue. Fewer may just have gone down. */
   readonly isContradicted: boolean;
-  /** The interval by which `doctor` calls a cluster silent. */
+  /** The interval that `doctor` uses to detect missed check-ins. */
   readonly expectedMs: number;
 }
 
@@ -53,7 +53,8 @@ export function checkCheckinInterval(
   if (fleetMs === null) return [];
   const interval = formatDuration(fleetMs);
   const warn = (remedy: DoctorRemedy): readonly DoctorFinding[] => [{ severity: "warning", code: "CheckinInterval", ...remedy }];
-  // A single agent with the former interval would page again and again, so it rules out the advice of a shorter one.
+  // A single agent with the previous interval would cause repeated pages, so a shorter interval is not recommended while one
+  // exists.
   if (isContradicted || (overdue.length > 0 && ownMs !== fleetMs)) {
     const names = formatNameList(overdue.toSorted(), overdue.length);
     const message = `Fleet's agentCheckinInterval is ${interval}, but the last check-in of ${names} is older than that. Agents keep their previous interval until the Fleet controller restarts. Unless these clusters are down, restart the controller and run doctor again:`;

@@ -7,7 +7,7 @@ import { type DoctorFinding, createNotCheckedFinding } from "./finding.ts";
 export const defaultInstallNamespace = "signalman";
 
 export interface InstallChoice {
-  /** null if there is none. forbidden if it is not known, and then a finding says why. */
+  /** null if there is none. `forbidden` if it is unknown, and then a finding gives the reason. */
   readonly install: OrForbidden<Install | null>;
   readonly findings: readonly DoctorFinding[];
   /** True if the user must name the install. */

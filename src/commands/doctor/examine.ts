@@ -21,17 +21,17 @@ import { type ClusterVersions, readClusterVersions } from "./versions.ts";
 import { type WorkspaceSummary, checkProductionByDefault, summarizeWorkspaces } from "./workspaces.ts";
 import { capitalize } from "../../core/text/letter-case.ts";
 
-/** All that `doctor` shows. It has no secret, and no text of Fleet's errors. */
+/** Everything that `doctor` shows. It contains no secrets, and no text of Fleet's errors. */
 export interface DoctorReport extends Pick<ClusterVersions, "kubernetes" | "fleet"> {
   readonly signalman: Pick<RunningStatus, "state" | "namespace"> & { readonly isFromGit: boolean };
   /** Errors come first, and among them a cause before its effects. */
   readonly findings: readonly DoctorFinding[];
   readonly workspaces: readonly WorkspaceSummary[];
-  /** null if the user may not read what shows them. */
+  /** null if the user may not read the objects that show them. */
   readonly troubles: readonly DoctorAppProblem[] | null;
   readonly silentClusters: ReturnType<typeof listOfflineClusters>;
   readonly gitHosts: readonly DetectedGitHost[];
-  /** null after the install. What it lacks is a finding then. */
+  /** null once Signalman is installed. Missing values are then findings. */
   readonly helmValues: readonly NeededValues[] | null;
 }
 
@@ -46,12 +46,12 @@ interface ExamineOptions {
   readonly onProgress: (count: number) => void;
 }
 
-/** Throws KubernetesError if the cluster fails, but not if it refuses the user. */
+/** Throws KubernetesError if the cluster fails, but not if it denies the user access. */
 export async function examineCluster(options: ExamineOptions): Promise<DoctorReport> {
   const { reader, remedies, namespace, installNamespace, now, onProgress } = options;
   const [versions, signalman] = await Promise.all([readClusterVersions(reader), readSignalman(reader, installNamespace)]);
   const { chosen, install, hasOwnKinds, ownIntervalMs } = signalman;
-  // The fleet may take longer to read than a Lease lasts.
+  // Taken before the fleet is read, which may take longer than a Lease lasts.
   const leasesMs = now();
   const ownNamespace = namespace || reader.client.namespace || "default";
   const read = await readFleetObjects(reader, { namespace: ownNamespace, hasOwnKinds, onProgress });
@@ -87,7 +87,7 @@ export async function examineCluster(options: ExamineOptions): Promise<DoctorRep
 
 async function readSignalman(reader: UserReader, namespace: string) {
   const [choice, hasOwnKinds] = await Promise.all([chooseInstall(reader, namespace), hasCrds(reader)]);
-  // Without its CRDs Signalman cannot work, so a user who may not look for it has missed nothing.
+  // Signalman cannot work without its CRDs, so it counts as not installed even if the user may not list Deployments.
   const chosen = choice.install === forbidden && !hasOwnKinds ? { install: null, findings: [], isAmbiguous: false } : choice;
   const install = chosen.install === forbidden ? null : chosen.install;
   const leases = hasOwnKinds || install !== null ? await readLeases(reader, install?.namespace ?? namespace) : [];
@@ -139,7 +139,7 @@ async function checkInstall(context: InstallContext): Promise<readonly DoctorFin
   ];
 }
 
-/** What is not checked without each kind. */
+/** What cannot be checked if a kind is unreadable. */
 const checksByKind: Readonly<Record<ReadKind, string>> = {
   GitRepo: "GitRepos",
   HelmOp: "HelmOps",
@@ -153,7 +153,7 @@ const checksByKind: Readonly<Record<ReadKind, string>> = {
   Delivery: "stuck deliveries",
 };
 
-/** `ownNamespace` is "" if the reader has asked for no other. */
+/** `ownNamespace` is "" if the user has selected a namespace. */
 function reportUnreadKinds({ forbiddenKinds, isNamespaceOnly }: FleetObjects, ownNamespace: string): readonly DoctorFinding[] {
   const kinds = (Object.keys(checksByKind) as ReadKind[]).filter((it) => forbiddenKinds.has(it));
   const what = [...new Set(kinds.map((it) => checksByKind[it]))].join(", ");

@@ -1,9 +1,9 @@
 import type { ShellCommand } from "../../core/text/shell-command.ts";
 
 /**
- * - error: something cannot arrive.
- * - warning: it arrives, but probably not as the reader wants.
- * - notChecked: the reader may not read what would show it.
+ * - error: a message cannot be delivered.
+ * - warning: it is delivered, but probably not as the user wants.
+ * - notChecked: the user lacks the permission for the check.
  */
 export const findingSeverities = ["error", "warning", "notChecked"] as const;
 
@@ -29,7 +29,7 @@ export interface DoctorFinding {
   readonly message: string;
   /** Lines for a POSIX shell, in the order in which they are run. */
   readonly commands: readonly ShellCommand[];
-  /** The Notifications whose conditions would say the same, by `keyOf`. */
+  /** The Notifications whose conditions would report the same problem, by `keyOf`. */
   readonly explains?: readonly string[];
 }
 

@@ -230,7 +230,7 @@ describe("a Notification's conditions", () => {
     expect((await stage.findings()).findings.map((it) => it.message)).toEqual(["Notification fleet-default/pager: It fails."]);
   });
 
-  test("are not believed while Signalman is stopped, which is said first", async () => {
+  test("are ignored while Signalman is stopped, which is reported first", async () => {
     const stage = await withInstall(await start());
     await stage.install({ replicas: 0 });
     stage.notification("fleet-default/pager", pagerSpec(), status("Unauthorized"));
@@ -245,7 +245,7 @@ describe("a Notification's conditions", () => {
   });
 });
 
-test("CRDs that were deleted beside the Deployment are named", async () => {
+test("CRDs that were deleted while the Deployment remains are reported", async () => {
   const stage = addUsualFleet(await start("signalman.dev"));
   await stage.install();
   expect(await stage.findings()).toMatchObject({ exitCode: 1, findings: [{ code: "KindMissing" }] });
@@ -281,13 +281,13 @@ test("an invalid edit is shown with the generation in effect, also before its st
   expect(await stage.findings()).toMatchObject({ exitCode: 1, findings: [{ code: "ConditionUnknownField", message }] });
 });
 
-test("nobody holds the Lease for a moment of each update, and that is no fault", async () => {
+test("an unheld Lease during an update is not a problem", async () => {
   const stage = await withInstall(await start());
   stage.lease("");
   expect(await stage.findings()).toEqual({ exitCode: 0, findings: [] });
 });
 
-test("many findings of one kind are cut short", async () => {
+test("a long list of findings of one kind is truncated", async () => {
   const stage = await withInstall(await start());
   for (let index = 0; index < 20; index += 1)
     stage.notification(`fleet-default/a${index}`, `${hook}\ngitRepos: { names: [none] }`);

@@ -18,7 +18,7 @@ import type { ExplainedStage, WorkspaceSummary } from "./workspaces.ts";
 const shownMax = { findingsOfCode: 3, workspaces: 5, stages: 8, troubles: 6, hosts: 4, names: 3, apps: 8 };
 
 interface FormatOptions {
-  /** Infinity: nothing is cut. */
+  /** Infinity: nothing is truncated. */
   readonly width: number;
   readonly remedies: RemedyBuilder;
   /** The namespace of the install that the user has chosen; "" for none. */
@@ -92,7 +92,7 @@ function formatWorkspace({ namespace, clusters, appsApart, gitRepos, apps }: Wor
     );
   const rows = [...buildRows(clusters, (it) => it.displayName, ""), ...buildRows(appsApart, (it) => it.app, "app ")];
   const [header = "", ...lines] = alignColumns([["STAGE", "PRODUCTION", "REASON", "CLUSTERS"], ...rows]);
-  // A count of 0 is left out, because the user may only lack the right to see them.
+  // A count of 0 is omitted, because the user may just lack the permission to list them.
   const counts = Object.entries({ cluster: clusters, GitRepo: gitRepos, app: apps }).flatMap(([what, { length }]) =>
     length === 0 ? [] : formatNounCount(length, what),
   );
@@ -101,7 +101,7 @@ function formatWorkspace({ namespace, clusters, appsApart, gitRepos, apps }: Wor
   return formatLine(`Workspace ${namespace} has ${counts.join(", ")}${named}`, width) + table;
 }
 
-/** Indented lines with the cells below each other. */
+/** Indented lines with aligned columns. */
 function alignColumns(rows: readonly (readonly string[])[]): readonly string[] {
   const printable = rows.map((cells) => cells.map((it) => toOneLine(it)));
   const widths = (printable[0] ?? []).map((_, index) =>

@@ -9,9 +9,9 @@ import type { HelmValues } from "../helm-options.ts";
 /** A server that GitRepos read from. */
 export interface DetectedGitHost {
   readonly host: string;
-  /** A guess from the address, since the server is not asked; null if the address does not say. */
+  /** Guessed from the URL, because the server is not queried; null if the URL gives no hint. */
   readonly product: string | null;
-  /** The address of its pages, without any credentials; "" if the host is no valid name. */
+  /** Its web URL, without any credentials; "" if the host name is invalid. */
   readonly url: string;
   /** The chart's values that make it the install's host; null if the product is not known. */
   readonly values: HelmValues | null;
@@ -26,7 +26,7 @@ export function detectGitHosts(gitRepos: readonly GitRepoRecord[]): readonly Det
   });
   const hosts = [...Map.groupBy(parsed, (it) => it.repository.host)].flatMap(([host, group]): DetectedGitHost | [] => {
     const ownGitRepos = group.map((it) => it.gitRepo);
-    // A tenant chooses the address, and the chart would reject this one.
+    // A tenant chooses the URL, and the chart would reject this one.
     if (!/^[a-z0-9.-]+$/.test(host)) return { host, url: "", product: null, values: null, gitRepos: ownGitRepos };
     const web = group
       .map((it) => URL.parse(it.gitRepo.repo))
@@ -49,7 +49,6 @@ function guessProduct(repository: Repository, url: string): Pick<DetectedGitHost
   return { product: null, values: null };
 }
 
-/** The sentence for a host whose product is not known. */
 export function describeUnknownHost({ host, url }: DetectedGitHost): string {
   return `If ${host} is Gitea or GitLab, set gitea.apiUrl or gitlab.apiUrl to ${url || "its URL"}. If it is GitHub Enterprise, set env.GHE_HOST.`;
 }

@@ -3,8 +3,8 @@ import { parseRepository } from "../../core/git/parse-repository.ts";
 import type { RepositoryGrant } from "../../core/notification/resolving/repository-policy.ts";
 
 /**
- * The grants that let exactly these GitRepos report, each once. A tenant chooses the address, so one that would read as a pattern
- * or as a second grant gets none.
+ * The grants that let exactly these GitRepos report, without duplicates. A tenant chooses the URL, so a repository that would be
+ * parsed as a pattern or as a second grant gets none.
  */
 export function buildGrants(gitRepos: readonly GitRepoRecord[]): readonly RepositoryGrant[] {
   const grants = gitRepos.flatMap(({ namespace, repo }) => {

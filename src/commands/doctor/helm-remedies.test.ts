@@ -31,7 +31,7 @@ test("a subchart gets values, because a command would replace its parent chart",
   expect(await findFirst(stage)).toMatchObject({ message: expect.stringContaining(remedy), commands: [] });
 });
 
-test("a policy that rejects the Pods is quoted", async () => {
+test("the error of a policy that rejects the Pods is quoted", async () => {
   const stage = await withInstall(await start());
   const deployment = stage.objects.kinds.find((it) => it.kind === "Deployment")!;
   const conditions = [{ type: "ReplicaFailure", reason: "FailedCreate", message: "denied request: a Pod needs the label team" }];

@@ -15,7 +15,9 @@ export interface NeededValues {
   readonly why: string;
 }
 
-/** The values that these GitRepos need beside the recommended settings. `checkinIntervalMs` is Fleet's, if it is known. */
+/**
+ * The values that these GitRepos need in addition to the recommended settings. `checkinIntervalMs` is Fleet's, if it is known.
+ */
 export async function readNeededValues(
   reader: UserReader,
   gitRepos: readonly GitRepoRecord[],
@@ -52,7 +54,7 @@ export async function readNeededValues(
   return needed.filter((it) => it !== false);
 }
 
-/** The values for a printed command. A grant needs the admin's judgement, so it has a finding of its own after the install. */
+/** The values for a printed command. The admin must review each grant, so grants get their own finding after the install. */
 export function mergeValuesExceptGrants(needed: readonly NeededValues[]): HelmValues {
   return Object.fromEntries(needed.flatMap((it) => Object.entries(it.values)).filter(([path]) => path !== "repositoryPolicy"));
 }
@@ -68,7 +70,7 @@ export function isShardName(name: string): boolean {
   return /^[a-z0-9](?:[-a-z0-9]{0,38}[a-z0-9])?$/.test(name);
 }
 
-/** `run` does not start with another interval. */
+/** True if `run` accepts this interval. */
 export function isValidCheckinInterval(ms: number): boolean {
   return readRunSettings({ args: [], env: { AGENT_CHECKIN_INTERVAL: formatDuration(ms) } }).agentCheckinIntervalMs === ms;
 }

@@ -32,7 +32,7 @@ export function checkGitHosts(uses: readonly PreflightRuleUse[], context: CheckC
     none = [],
   } = Object.groupBy(checkable, (it) => findMissingAccount(survey.state, it)?.kind ?? "none");
   const hosts = detectGitHosts([...new Set(otherHost.flatMap((it) => it.gitRepo ?? []))]);
-  // The install's host may change only if no GitRepo would lose it, also none that is not shown.
+  // The install's host may be changed only if no GitRepo depends on it, including those that are not shown.
   const isOnlyHost = detectGitHosts([...survey.state.inventory.gitRepos()]).length === 1 && none.length === 0;
   return [
     ...(install !== null && noCredentials.length > 0 ? [reportMissingCredentials(noCredentials, { ...context, install })] : []),

@@ -103,7 +103,7 @@ test.each([
 });
 
 describe("a repository that has accepted no report", () => {
-  test("may be somebody else's, so the finding suspends its statuses and comments, and nothing else", async () => {
+  test("may belong to somebody else, so the finding suspends its statuses and comments, and nothing else", async () => {
     const stage = await withInstall(await start());
     addRejectedReports(stage);
     expect((await errorsOf(stage)).at(-1)).toMatchObject({
@@ -119,7 +119,7 @@ describe("a repository that has accepted no report", () => {
     ]);
   });
 
-  test("is not suspended because its host is down", async () => {
+  test("is not suspended if the cause is an outage of its host", async () => {
     const stage = await withInstall(await start());
     addRejectedReports(stage, "Retrying");
     const stuck = { code: "HeldBack", commands: ["kubectl get deliveries --namespace fleet-default"] };

@@ -35,7 +35,7 @@ export function buildMuteRemedy(
     return sorted.flatMap(({ gitRepo: { namespace, name }, overrides, suspensions }, index) => {
       if (index % globsMax !== 0) return [];
       const names = sorted.slice(index, index + globsMax).map((it) => it.gitRepo.name);
-      // The name has the first GitRepo, so that the override for a later GitRepo gets another name.
+      // The name includes the first GitRepo, so that the override for a later GitRepo gets a different name.
       const metadata = { name: `${overrides}-not-${name}`.slice(0, 253).replace(/[^a-z0-9]+$/, ""), namespace };
       return remedies.createNotification(metadata, { overrides, gitRepos: { names }, ...suspensions });
     });

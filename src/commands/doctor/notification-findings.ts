@@ -16,13 +16,13 @@ import type { FleetSurvey } from "./survey.ts";
 interface CheckContext {
   readonly survey: FleetSurvey;
   readonly remedies: RemedyBuilder;
-  /** As they were read, with their statuses. */
+  /** The raw objects, with their statuses. */
   readonly objects: readonly RawObject[];
-  /** True if Signalman may be running, so that a status is not only its last word. */
+  /** True if Signalman may be running, so that a status may be up to date. */
   readonly mayRun: boolean;
-  /** True if all was read that a Notification's problems depend on. */
+  /** True if everything that a Notification's problems depend on was read. */
   readonly isComplete: boolean;
-  /** What other checks have found. A condition that says the same is left out. */
+  /** The findings of other checks. A condition that reports the same problem is omitted. */
   readonly found: readonly DoctorFinding[];
 }
 
@@ -33,7 +33,10 @@ interface Diagnosis {
   readonly verb: "edit" | "describe";
 }
 
-/** The problems of each shown Notification. Signalman's own conditions come first. Without them, the core is asked here. */
+/**
+ * The problems of each shown Notification. Uses the conditions in its status if they are current, and otherwise runs the core's
+ * checks.
+ */
 export function checkNotifications({
   survey,
   remedies,
@@ -45,7 +48,7 @@ export function checkNotifications({
   const { state, isShown } = survey;
   const byKey = new Map(objects.map((it) => [getNotificationKey(readIdentity(it)), it]));
   const explained = new Set(found.flatMap(({ code, explains = [] }) => explains.map((key) => `${code} ${key}`)));
-  // This notes the conflicts between the rules.
+  // Called for its side effect: it records the conflicts between the rules.
   for (const gitRepo of state.inventory.gitRepos()) resolveGitRepoRules(state, gitRepo);
   const findProblems = createProblemFinder(state);
   const findUnmatched = createUnmatchedFinder(state);
@@ -77,7 +80,7 @@ export function checkNotifications({
     const said = isCurrent ? readDiagnoses(status) : diagnoseLocally(known);
     return (
       said
-        // A message that is tried again and again is the one that is stuck.
+        // A message that keeps being retried is the same problem as a stuck one.
         .filter((it) => !explained.has(`${it.code === "Retrying" ? "HeldBack" : it.code} ${key}`))
         .map(({ verb, message, ...it }) => {
           const remedy = buildRemedy(verb, object, remedies);
@@ -106,7 +109,7 @@ function buildRemedy(verb: Diagnosis["verb"], object: RawObject, remedies: Remed
   return { message: " It is managed by Helm, so change the release values. To view them, run:", commands: [command] };
 }
 
-/** The keys of the Notifications whose conditions say that a git host denies access. An outage has another reason. */
+/** The keys of the Notifications whose conditions show that a git host denies access. An outage has a different reason. */
 export function findDeniedNotifications(objects: readonly RawObject[]): ReadonlySet<string> {
   const isDenied = ({ code }: Diagnosis) => ["NotInstalled", "NotFound", "Refused"].includes(code);
   return new Set(

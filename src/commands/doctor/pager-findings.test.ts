@@ -26,7 +26,7 @@ describe("production that no pager covers", () => {
     );
   });
 
-  test("is none with the alerts for Alertmanager", async () => {
+  test("is not reported if the alerts for Alertmanager are enabled", async () => {
     const stage = await withInstall(await start());
     await stage.install({ args: ["--app-metrics"] });
     expect((await stage.doctor()).stdout).not.toContain("NoPager");

@@ -20,7 +20,7 @@ export function checkPagingCoverage(
   { state, gitRepos }: FleetSurvey,
   { install, remedies }: { install: Install | null; remedies: RemedyBuilder },
 ): readonly DoctorFinding[] {
-  // The gauge has every app. Whether Alertmanager has a route for it cannot be seen from here.
+  // The gauge covers every app. `doctor` cannot see whether Alertmanager has a route for it.
   if (install?.settings.appMetrics === true) return [];
   const byNamespace = Map.groupBy(gitRepos, (it) => it.view.gitRepo.namespace);
   return [...byNamespace].flatMap(([namespace, workspaceGitRepos]): DoctorFinding | [] => {
@@ -54,7 +54,7 @@ export function checkPagingCoverage(
   });
 }
 
-/** A webhook of the user's own is a pager only if it goes to PagerDuty. Nothing else shows what its receiver does. */
+/** A custom webhook counts as a pager only if it goes to PagerDuty. Nothing else shows what its receiver does. */
 function listPagerRules({ notifications }: CoreState, { view: { gitRepo } }: SurveyedGitRepo): readonly Rule[] {
   const isPager = ({ config }: Rule) =>
     isWebhook(config) && (getPresetJoinMode(config) === "alert" || /^https:\/\/[^/]*\.pagerduty\.com\//.test(config.url));
@@ -68,7 +68,10 @@ function listUncoveredApps(state: CoreState, evaluated: SurveyedGitRepo): readon
   return [...bundles].map((it) => getBundleApp(evaluated.view.gitRepo, it).name);
 }
 
-/** Returns a test for whether the rule hears of a failure in one place. Its filter is asked once for each bundle and stage. */
+/**
+ * Returns a predicate for whether the rule would report a failure of one bundle on one cluster. The rule's filter is evaluated
+ * once for each bundle and stage.
+ */
 function createCoverageTest(
   state: CoreState,
   { rule, evaluated: { view, apps } }: { rule: Rule; evaluated: SurveyedGitRepo },

@@ -4,7 +4,7 @@ import type { Install, InstalledShard } from "../../kubernetes/install/read-inst
 import { redactSecrets } from "../../secrets/redact-secrets.ts";
 import type { RemedyBuilder, DoctorRemedy } from "./remedies.ts";
 
-/** Why a Pod of Signalman will not run by waiting. */
+/** A problem of one of Signalman's Pods that will not resolve by itself. */
 export interface OwnPodProblem {
   readonly kind: "image" | "exit" | "rejected" | "other";
   /** "" if the Pod was rejected. */
@@ -43,7 +43,7 @@ export function findOwnPodProblem({ metadata, status }: RawObject): OwnPodProble
   if (imageReasons.has(reason)) return { kind: "image", pod, text: `the image ${toName(image)} cannot be pulled.` };
   if (reason === "CreateContainerConfigError") return { kind: "other", pod, text: toSentence(waiting["message"]) };
   const terminated = toObject(toObject(state)["terminated"] ?? toObject(lastState)["terminated"]);
-  // It exits with 0 to load new keys.
+  // Signalman exits with 0 to load new keys.
   if (ready === true || !terminated["exitCode"]) return null;
   if (terminated["reason"] === "OOMKilled")
     return { kind: "other", pod, text: "the container ran out of memory. Increase resources.limits.memory." };

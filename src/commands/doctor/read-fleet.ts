@@ -27,19 +27,22 @@ export interface FleetObjects {
 interface ReadOptions {
   /** Where a kind is listed if the user may not list it in all namespaces. */
   readonly namespace: string;
-  /** False if the cluster lacks Signalman's CRDs. */
+  /** False if the cluster does not have Signalman's CRDs. */
   readonly hasOwnKinds: boolean;
-  /** Gets the number of objects that were read, after each `progressEvery` of them. */
+  /** Called with the number of objects read so far, after each `progressEvery` of them. */
   readonly onProgress: (count: number) => void;
 }
 
-/** A usual fleet has fewer objects, and shows no progress. */
+/** A typical fleet has fewer objects, and shows no progress. */
 const progressEvery = 5_000;
 
 /** These kinds are not in the namespaces of the GitRepos. */
 const nonWorkspaceKinds: ReadonlySet<ReadKind> = new Set(["BundleDeployment", "ClusterNotification"]);
 
-/** Reads each kind once. Fleet's objects are reduced to records as they arrive. Throws KubernetesError, but not for a refusal. */
+/**
+ * Reads each kind once. Fleet's objects are reduced to records as they arrive. Throws KubernetesError, except if access is
+ * denied.
+ */
 export async function readFleetObjects(
   reader: UserReader,
   { namespace, hasOwnKinds, onProgress }: ReadOptions,

@@ -11,7 +11,7 @@ const fromGit = { labels: { "objectset.rio.cattle.io/hash": "1" } };
 const jsonOf = async (stage: DoctorStage) =>
   JSON.parse((await stage.doctor("-o", "json")).stdout) as { findings: DoctorFinding[]; helmValues: object };
 
-describe("a Secret of Fleet's", () => {
+describe("a Secret that Fleet uses", () => {
   const states: Record<string, (stage: DoctorStage, fullName: string) => void> = {
     "without the label": (stage, it) => stage.secret(it, { token: "t" }, { isLabelled: false }),
     "with a value that Signalman cannot use": (stage, it) => stage.secret(it, { token: "\n" }),
@@ -46,7 +46,7 @@ describe("a Secret of Fleet's", () => {
   });
 });
 
-describe("a fault of a Secret is blamed only on", () => {
+describe("a problem with a Secret is blamed only on", () => {
   const blamed = async (stage: DoctorStage) =>
     (await stage.findings()).findings.map((it) => /, so (.*) cannot send/.exec(it.message)?.[1]);
 

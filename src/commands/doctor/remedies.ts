@@ -14,7 +14,7 @@ import type { DoctorFinding } from "./finding.ts";
 
 export type DoctorRemedy = Pick<DoctorFinding, "message" | "commands">;
 
-/** Writes commands for the cluster that the reader has asked about, which need not be that of the current context. */
+/** Builds commands for the cluster that the user has selected, which need not be that of the current context. */
 export class RemedyBuilder {
   readonly #kubeconfig: ShellOptions;
   readonly #context: string | undefined;

@@ -24,7 +24,7 @@ export interface ShardLease {
   readonly checkinIntervalMs: number | null;
 }
 
-/** Signalman's Leases in a namespace, or with "" in all. A user who may not list them may still get the usual one. */
+/** Signalman's Leases in a namespace, or with "" in all. A user who may not list them may still get the default one. */
 export async function readLeases(reader: UserReader, namespace: string): Promise<OrForbidden<readonly ShardLease[]>> {
   const filter = ({ metadata }: RawObject) => /^signalman(?:-shard-.+)?$/.test(toName(toObject(metadata)["name"]));
   const listed = await reader.list(resources.leases, { namespace, filter });
@@ -47,7 +47,10 @@ function parseLease({ metadata, spec }: RawObject): ShardLease {
   };
 }
 
-/** True if the cluster has Signalman's API group. Every user may ask that, while a list would be refused either way. */
+/**
+ * True if the cluster has Signalman's API group. Every user may use API discovery, while a list request could be denied in either
+ * case.
+ */
 export async function hasCrds({ client, signal }: UserReader): Promise<boolean> {
   const { group, version } = resources.notifications;
   return await client.get(`/apis/${group}/${version}`, { signal }).then(
@@ -76,7 +79,7 @@ interface CheckContext {
   readonly now: number;
 }
 
-/** Whether Signalman runs, and why not. */
+/** Checks whether Signalman is running, and if not, why. */
 export async function checkRunning(context: CheckContext): Promise<RunningStatus> {
   const { chosen, leases, hasNotifications, remedies, now } = context;
   const { install } = chosen;
@@ -141,7 +144,7 @@ async function checkShard(
   const scale = remedies.kubectl("scale", ...deployment, { "--replicas": "2" });
   if (shard.replicas === 0)
     return [createNotRunningFinding({ message: `${stopped}: its Deployment is scaled to 0.`, commands: [scale] })];
-  // For a moment of each update nobody holds the Lease, and a replica that is ready takes it.
+  // During an update, nobody holds the Lease for a moment, until a ready replica acquires it.
   const isRunning = lease !== undefined && now - lease.renewedMs < leaseStaleMs && (lease.isHeld || shard.readyReplicas > 0);
   const pods = await reader.list(resources.pods, { namespace, labelSelector: shard.podSelector });
   const problem = findPodRejection(shard) ?? (pods === forbidden ? null : pods.map(findOwnPodProblem).find(Boolean));

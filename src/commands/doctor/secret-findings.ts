@@ -39,7 +39,10 @@ interface RequiredKey extends SecretReference {
 
 type Problem = Omit<DoctorSecretProblem, "keys">;
 
-/** Reads the Secrets of these rules with the user's rights, and judges them as the install does. No value leaves this function. */
+/**
+ * Reads the Secrets of these rules with the user's permissions, and validates them as the install does. No value leaves this
+ * function.
+ */
 export async function findSecretProblems(
   uses: readonly RuleUse[],
   context: SecretCheckContext,
@@ -133,7 +136,7 @@ async function checkSecretAccess(
     return results.includes(forbidden)
       ? [createNotCheckedFinding("Whether Signalman can read the Secrets", "read its roles and their bindings")]
       : [];
-  // A namespace that does not exist has no Secret either, which another finding says.
+  // A namespace that does not exist has no Secret either, which another finding reports.
   const namespaces = await filterExistingNamespaces(reader, [...new Set(denied.map((it) => it.namespace))]);
   if (namespaces.length === 0) return [];
   const found = `Signalman does not have permission to read the Secret ${formatNameList([...new Set(denied.map(getSecretPath))], 0)}`;
@@ -150,7 +153,7 @@ async function checkSecretAccess(
     toObject(metadata)["name"] === role && toArray(subjects).some((it) => toObject(it)["namespace"] === install.namespace);
   const bindings = await reader.list(resources.roleBindings, { labelSelector: installSelector, filter });
   const message = `Add ${formatNameList(namespaces, 0)} to the Helm value secrets.namespaces.`;
-  // A list that lacks the namespaces which are allowed now would take them away.
+  // A list without the currently allowed namespaces would revoke access to them.
   if (bindings === forbidden) return [createFinding(denied, found, { message, commands: [] })];
   const all = [...new Set([...bindings.map((it) => toName(toObject(it["metadata"])["namespace"])), ...namespaces])].sort();
   return [createFinding(denied, found, remedies.upgrade(install, { message, values: { "secrets.namespaces": all } }))];

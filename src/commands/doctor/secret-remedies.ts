@@ -12,7 +12,7 @@ export interface DoctorSecretProblem {
   readonly why?: string;
 }
 
-/** `found` begins a sentence, and `remedy` is a whole one. */
+/** `found` is the start of a sentence, and `remedy` is a whole sentence. */
 export function buildSecretRemedy(
   secret: { readonly namespace: string; readonly name: string },
   { fault, keys, why }: DoctorSecretProblem,
@@ -62,8 +62,8 @@ export function buildSecretRemedy(
 }
 
 /**
- * `slack` and `url` give SECRET_SLACK_URL. The name keeps one Secret's value from the next. The prefix keeps a variable that the
- * shell has already, such as GITHUB_TOKEN, from being stored.
+ * `slack` and `url` give SECRET_SLACK_URL. The Secret's name keeps one Secret's value from being reused for the next. The prefix
+ * keeps an existing shell variable, such as GITHUB_TOKEN, from being stored by accident.
  */
 function toVariableName(name: string, key: string): string {
   const words = `secret_${name}_${key}`.replaceAll(/([a-z])([A-Z])/g, "$1_$2");

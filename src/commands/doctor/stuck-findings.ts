@@ -22,7 +22,7 @@ interface CheckContext {
 
 /**
  * The overdue reports that `run` has stored, in one finding for each destination and cause. A repository that has denied every
- * report may be somebody else's, so it has one finding of its own, which says how to exclude it.
+ * report may belong to somebody else, so it gets its own finding, which explains how to exclude it.
  */
 export function checkStuckReports(uses: readonly PreflightRuleUse[], context: CheckContext): readonly DoctorFinding[] {
   const { state, isShown, now } = context.survey;

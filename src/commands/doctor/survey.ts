@@ -23,7 +23,7 @@ export interface StagedDeployment {
 export interface SurveyedGitRepo {
   /** Its GitRepo has the names of its apps. */
   readonly view: GitRepoView;
-  /** One for each target, as the gauge of failing apps divides the clusters. */
+  /** One for each target, with the clusters partitioned as for the gauge of failing apps. */
   readonly rollouts: readonly Rollout[];
   readonly apps: AppResolver;
   readonly deployments: readonly StagedDeployment[];
@@ -31,9 +31,9 @@ export interface SurveyedGitRepo {
 
 /** The fleet as the core of `run` sees it. */
 export interface FleetSurvey {
-  /** It has taken all objects, and has decided nothing. */
+  /** It has received all objects, but has made no decisions. */
   readonly state: CoreState;
-  /** True for the namespaces that the reader has asked about. */
+  /** True for the namespaces that the user has selected. */
   readonly isShown: (namespace: string) => boolean;
   /** Those of the shown namespaces, sorted. */
   readonly gitRepos: readonly SurveyedGitRepo[];
@@ -41,8 +41,8 @@ export interface FleetSurvey {
 }
 
 /**
- * Gives the objects to the core, with the settings of the install. Without `synced` the core returns no effect. Each GitRepo is
- * then judged once. `namespace` is "" for all.
+ * Passes the objects to the core, with the settings of the install. Without `synced` the core returns no effects. Each GitRepo is
+ * then evaluated once. `namespace` is "" for all.
  */
 export function surveyFleet(
   { records, notifications, deliveries }: FleetObjects,

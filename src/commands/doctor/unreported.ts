@@ -21,7 +21,7 @@ interface CheckContext {
   readonly helmValues: readonly NeededValues[];
 }
 
-/** The GitRepos that nothing reports, in one finding for each reason. A history alone tells nobody. */
+/** The GitRepos that nothing reports, in one finding for each reason. A history does not count, because it notifies nobody. */
 export function checkUnreportedGitRepos(context: CheckContext): readonly DoctorFinding[] {
   const { survey, remedies, install } = context;
   const { state } = survey;
@@ -68,7 +68,7 @@ function createUnreportedFinding(message: string, commands: DoctorFinding["comma
 
 function reportNoNotifications({ install, remedies, helmValues }: CheckContext): DoctorFinding {
   const message = "There are no Notifications, so nothing is reported. Create one for statuses and comments.";
-  // No Notification can depend on the chart's old defaults, so this is the time to leave them.
+  // No Notification can depend on the chart's old defaults, so it is safe to switch to the recommended ones.
   const secrets = helmValues.find((it) => "secrets.namespaces" in it.values);
   const recommended = install?.settings.requireSecretLabel ? {} : { recommended: "byApp", ...secrets?.values };
   const manifest = resolveInstallPath("overlays/recommended/cluster-notification.yaml");

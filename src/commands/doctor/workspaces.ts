@@ -21,7 +21,7 @@ export interface WorkspaceSummary {
   readonly namespace: string;
   /** `name` is the object's, and `displayName` is what Rancher and Signalman's messages call it. */
   readonly clusters: readonly (ExplainedStage & Pick<ClusterRecord, "name" | "displayName">)[];
-  /** The apps that have another stage than their cluster. */
+  /** The apps whose stage differs from their cluster's. */
   readonly appsApart: readonly (ExplainedStage & { readonly app: string })[];
   readonly gitRepos: readonly string[];
   readonly apps: readonly string[];
@@ -96,7 +96,7 @@ function listAppsWithOwnStage(state: CoreState, { view, deployments }: SurveyedG
 /** A longer command would fill the screen. */
 const labelledAtOnceMax = 10;
 
-/** One warning for each workspace with clusters whose apps page only because nothing says that they are not production. */
+/** One warning for each workspace with clusters whose apps page only because no stage marks them as non-production. */
 export function checkProductionByDefault(
   { state, gitRepos, isShown }: FleetSurvey,
   remedies: RemedyBuilder,

@@ -5,7 +5,7 @@ import { describeClusterError } from "../cluster-problem.ts";
 import { explainRules } from "./explain-rules.ts";
 import type { StageSources } from "../../core/notification/resolving/stages.ts";
 
-/** The rules by which `run` judges the GitRepo. There are none before Signalman is installed. */
+/** The rules by which `run` evaluates the GitRepo. There are none before Signalman is installed. */
 export async function readActiveRules(
   client: KubernetesClient,
   request: Parameters<typeof explainRules>[1],

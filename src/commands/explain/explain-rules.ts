@@ -77,7 +77,7 @@ function resolveForGitRepo(
   const { valid, invalid } = splitByValidity(candidates);
   const resolution = resolveRules(valid, { policy: createCommandPolicy(grants) }, invalid);
   const { rules, problems } = resolution.getRules(gitRepo);
-  // Other namespaces are not read here, so it is not known which of them are in use.
+  // Other namespaces are not read here, so it is unknown which of them are in use.
   const atWorst = resolveRules(valid, { policy: createCommandPolicy(grants), isWorkspace: () => true }, invalid).getRules(
     gitRepo,
   );

@@ -10,17 +10,19 @@ import { parseCause } from "../../core/released/cause.ts";
 export interface ExplanationByCluster {
   readonly commit: string;
   readonly verdict: string;
-  /** What concerns no single cluster. */
+  /** Notes that apply to no single cluster. */
   readonly notes: readonly string[];
-  /** `advice` says when to use the lines, and `place` where. */
+  /** `advice` explains when to use the YAML, and `place` where to put it. */
   readonly remedies: readonly (Remedy & { readonly advice: string; readonly place: string })[];
-  /** Trouble first. */
+  /** Unhealthy clusters first. */
   readonly clusters: readonly (Omit<ClusterVerdict, "key" | "reasons"> & { readonly waitsFor: readonly string[] })[];
 }
 
 const statusOrder: readonly ClusterVerdict["status"][] = ["failed", "offline", "updating", "paused", "ready"];
 
-/** What `explain` prints, for a page: with every cluster, with the names of apps, and without the letters of the rule's parts. */
+/**
+ * What `explain` prints, for the board: with every cluster, with the names of apps, and without the letters of the rule's parts.
+ */
 export function explainByCluster(
   { rollout, hasRun, listClusters }: LiveVerdict,
   context: Omit<ExplainContext, "hasRun">,
@@ -31,7 +33,8 @@ export function explainByCluster(
   const describeReason = (reason: Reason) =>
     formatReasonLine({ ...reason, bundle: appNameOf(reason.bundle) ?? reason.bundle }, gitRepo, now);
   const cause = failure && formatCause(applyAppNamesToCause(parseCause(summarizeError(failure.message)), undefined, appNameOf));
-  // The page says since when an app fails. Without that time, the clusters that fail alike have the same line.
+  // The page already shows since when an app has been failing. Without that time, clusters with the same failure have the same
+  // line.
   const describeForCluster = (reason: Reason) =>
     describeReason({ ...reason, cluster: "", ...(hasFailed(reason) && { sinceMs: now }) });
   const hasFailed = ({ bundle, message }: Reason) =>

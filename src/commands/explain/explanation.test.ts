@@ -32,7 +32,7 @@ describe("the hint about missing history", () => {
   });
 });
 
-test("a HelmOp without a version says what it lacks, in words of charts", () => {
+test("a HelmOp without a version shows what is missing, in chart terms", () => {
   const helmOp = { kind: "HelmOp", metadata: { uid: "u", namespace: "fleet-default", name: "shop" }, spec: { helm: {} } };
   const gitRepo = projectObject(helmOp) as GitRepoRecord;
   const rollout = sampleRollout("", "deploying", { gitRepo, waitingFor: [reason("JobNotSeen")] });
@@ -46,7 +46,7 @@ test("a HelmOp without a version says what it lacks, in words of charts", () => 
   `);
 });
 
-describe("what a person reads", () => {
+describe("the text output", () => {
   const hourMs = 3_600_000;
   const say = (changes: Parameters<typeof sampleRollout>[2], phase: "deploying" | "failed" = "deploying", hasRun = false) =>
     formatExplanation(sampleRollout(commit, phase, changes), { now: hourMs, hasStoredMemory: true, hasRun });
@@ -89,7 +89,7 @@ describe("what a person reads", () => {
   });
 });
 
-test("a Modified bundle gets lines that can be pasted, and a word on when they suit", () => {
+test("a Modified bundle gets YAML that can be pasted, and advice on when to use it", () => {
   const remedies = [{ bundle: "shop-web", yaml: "diff:\n  comparePatches: []" }];
   const text = formatExplanation({ ...waiting("Modified"), remedies }, { now: 0, hasStoredMemory: true, hasRun: true });
   expect(text).toMatch(/managed by a controller.*edited them manually.*fleet.yaml of shop-web:\n\ndiff:\n {2}comparePatches/s);

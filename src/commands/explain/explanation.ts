@@ -11,7 +11,7 @@ import { formatClusterCount } from "../../core/message/sentences/app-text.ts";
 import { verdictTexts } from "../../core/message/sentences/verdict-labels.ts";
 import { uncapitalize } from "../../core/text/letter-case.ts";
 
-/** Facts about the rollout that the judgement does not hold. */
+/** Facts about the rollout that its evaluation does not include. */
 export interface ExplainContext {
   readonly now: number;
   /** False if `run` has stored no state for the rollout. */
@@ -20,7 +20,7 @@ export interface ExplainContext {
   readonly hasRun: boolean | null;
 }
 
-/** One paragraph for each verdict. It names the Notifications only if they do not all say the same. */
+/** One paragraph for each verdict. It names the Notifications only if their verdicts differ. */
 export function formatExplanations(verdicts: readonly LiveVerdict[], context: Omit<ExplainContext, "hasRun">): string {
   const listNotifications = (group: readonly LiveVerdict[]) => [...new Set(group.flatMap((it) => it.notifications))];
   const byText = Map.groupBy(verdicts, ({ rollout, hasRun }) => formatExplanation(rollout, { ...context, hasRun }));
@@ -32,7 +32,7 @@ export function formatExplanations(verdicts: readonly LiveVerdict[], context: Om
 }
 
 /**
- * The judgement as text: the verdict, the cluster counts, and each unmet condition with its part of the rule. A failure is not
+ * The evaluation as text: the verdict, the cluster counts, and each unmet condition with its part of the rule. A failure is not
  * repeated under "waiting for".
  */
 export function formatExplanation(rollout: Rollout, context: ExplainContext): string {
@@ -65,7 +65,7 @@ function formatRemedies({ remedies, gitRepo }: Rollout): readonly string[] {
   return [...advice, ...remedies.map((it) => `  ${formatRemedyIntro(it, gitRepo.name)}\n\n${it.yaml}\n`)];
 }
 
-/** Reports a polling error. Without new commits, everything else can look healthy for ever. */
+/** Without new commits, everything else can look healthy for ever, so a polling error is always shown. */
 export function formatPollingError({ gitRepo: { name, gitPolling, gitPollingMs } }: Rollout, now: number): readonly string[] {
   if (gitPolling?.status !== "False") return [];
   const since = gitPollingMs === 0 ? "" : ` (for ${formatRoughDuration(now - gitPollingMs)})`;
@@ -122,11 +122,10 @@ export function formatReasonLine(reason: Reason, { name }: { readonly name: stri
   if (code === "Offline") return `${sentence}; ${sinceMs === 0 ? "it has never checked in" : `its last check-in was ${ago} ago`}`;
   const detail =
     code === "AwaitingAgent" ? `last error, from before this commit: ${summarizeError(message)}` : summarizeError(message);
-  // A state that this command saw first may be much older, so it gets no duration.
+  // A state that this command was the first to observe may be much older, so it gets no duration.
   return `${sentence}${message === "" ? "" : `: ${detail}`}${sinceMs < now ? ` (for ${ago})` : ""}`;
 }
 
-/** A verdict as it stands in the JSON output. */
 export function toVerdictJson({ key, phase, clusters, failure, remedies, workloadUrl, waitingFor, startedMs }: Rollout): object {
   return {
     commit: key.commit,

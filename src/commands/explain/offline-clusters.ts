@@ -7,7 +7,7 @@ import type { KubernetesClient } from "../../kubernetes/client.ts";
 import { listRolloutHistories } from "../../kubernetes/rollout-histories.ts";
 import { checkHistoryWriters } from "../history-writers.ts";
 
-/** Fleet's check-in interval. Unless the reader has `given` another one than the default, it is the one that `run` uses. */
+/** Fleet's check-in interval: `given` if it differs from the default, and otherwise the one that `run` uses. */
 export async function resolveCheckinInterval(
   client: KubernetesClient,
   { namespace, given, now }: { readonly namespace: string; readonly given: number; readonly now: number },
@@ -19,7 +19,7 @@ export async function resolveCheckinInterval(
   return (await checkHistoryWriters(histories, { client, now, signal })).checkinIntervalMs ?? given;
 }
 
-/** The GitRepo's silent clusters. */
+/** The GitRepo's clusters that have missed their check-ins. */
 export function findGitRepoOfflineClusters(view: GitRepoView, now: number): readonly OfflineCluster[] {
   const clusters = new Set([...view.bundleDeployments.values()].flatMap((it) => view.getCluster(it) ?? []));
   return [...clusters]
@@ -31,7 +31,6 @@ export function findGitRepoOfflineClusters(view: GitRepoView, now: number): read
     }));
 }
 
-/** The sentence about one or more silent clusters. */
 export function formatOfflineNote(clusters: readonly OfflineCluster[]): string {
   return `${formatOfflineClusters(clusters)}. Fleet shows the last reported state of an offline cluster.`;
 }

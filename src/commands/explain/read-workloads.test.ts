@@ -48,14 +48,14 @@ const throughRancher = async (token: string, url = downstream.url) =>
 const withKubeconfig = async (text: string, named = workspace) =>
   explained(named, `--workload-kubeconfig=${await fileWith(text)}`);
 
-test("it is off by default, and Rancher's address alone gives a link", async () => {
+test("it is off by default, and Rancher's URL alone gives a link", async () => {
   expect(await explained()).not.toMatch(/seen on|be read|Rancher/);
   expect(await explained("--rancher-url=https://rancher.test/")).toMatch(
     /in Rancher: https:\/\/rancher.test\/dashboard\/c\/berlin\/explorer\/apps.deployment\/shop\/web\n$/,
   );
 });
 
-test("the address and the token may be pasted as they come", async () => {
+test("the URL and the token can be pasted without editing", async () => {
   const text = await throughRancher(`\uFEFFBearer ${downstreamToken}\r\n`, `${downstream.url}/dashboard/home`);
   expect(text).toContain(`${cause} (seen on berlin)`);
 });
@@ -75,7 +75,7 @@ test.each([
   [() => explained(workspace, `--workload-kubeconfig=${folder}/none`), /none does not exist/],
   [() => withKubeconfig(`users: [{ token: ${downstreamToken}`), /is not a valid kubeconfig/],
   [() => withKubeconfig(downstream.kubeconfig, "--workload-workspace=team-a"), /workspace fleet-default are not read/],
-])("it says why a cluster could not be read, and keeps Fleet's text: %#", async (run, reason) => {
+])("it shows why a cluster could not be read, and keeps Fleet's text: %#", async (run, reason) => {
   const text = await run();
   expect(text).toMatch(reason);
   expect(text).toContain("Deployment shop/web: Replicas: 0/1");
@@ -88,6 +88,6 @@ test.each([
   [[workspace, "--rancher-token-file=a"], "requires the Rancher URL"],
   [[workspace, "--rancher-token-file=a", "--workload-kubeconfig=a"], "Set only one of them"],
   [["--rancher-url=http://rancher.test"], "Use https://"],
-])("%j is refused", async (flags, remedy) => {
+])("%j is rejected", async (flags, remedy) => {
   expect(await explained(...flags)).toContain(remedy);
 });

@@ -16,7 +16,10 @@ import type { CommandContext } from "../command.ts";
 import type { LiveSnapshot } from "../live-rollout.ts";
 import type { LiveVerdict } from "./verdicts.ts";
 
-/** Adds what the workloads show to the verdicts, as `run` does. `remarks` name the images that were read, and each cluster that could not be. */
+/**
+ * Adds workload diagnostics to the verdicts, as `run` does. The returned notes name the images that were read, and each cluster
+ * that could not be read.
+ */
 export async function readVerdictWorkloads(
   verdicts: readonly LiveVerdict[],
   { cluster: { inventory }, live: { view }, now }: LiveSnapshot,

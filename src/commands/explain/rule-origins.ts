@@ -11,7 +11,7 @@ export interface ExplainedRule {
   readonly traced: TracedRule;
 }
 
-/** True if the destination is not written in one place. */
+/** True if the destination is merged from several levels or targets. */
 export function isMergedRule({ rule, traced: { fields } }: ExplainedRule): boolean {
   return rule.levels !== undefined || fields.some(({ from }) => from?.path[1] === "targets" && from.path[3] === "destinations");
 }
@@ -29,7 +29,7 @@ export function formatRuleTitle(rule: Rule, afterDestination = ""): string {
   ].join(", ");
 }
 
-/** A line for each written field, in columns. `between` gives the columns between a field and its origin. */
+/** A line for each configured field, in columns. `between` gives the columns between a field and its origin. */
 export function formatOriginLines(
   { fields, suspendedBy }: TracedRule,
   between: (field: TracedField) => string[] = () => [],
@@ -47,7 +47,7 @@ export function formatNotInherited({ notInherited }: TracedRule): readonly strin
   );
 }
 
-/** Both kinds of lines, each after the prefix. */
+/** The origins and the fields that are not inherited, with `prefix` before each line. */
 export function formatOrigins(traced: TracedRule, prefix: string): string {
   return [...formatOriginLines(traced), ...formatNotInherited(traced)].map((it) => `${prefix}${it}\n`).join("");
 }

@@ -46,7 +46,7 @@ const tokenFor = (url: string) => ({ GITHUB_TOKEN: "ada-token", GITHUB_API_URL: 
 const explained = async (env: Readonly<Record<string, string>> = {}, ...args: readonly string[]) =>
   await runCommand(explainCommand, ["fleet-default/shop", `--kubeconfig=${join(folder, "kubeconfig")}`, ...args], "", env);
 
-test("explain names a head that Fleet has not seen, and says how Fleet polls", async () => {
+test("explain names a head that Fleet has not picked up, and describes how Fleet polls", async () => {
   addGitRepo();
   const before = await explained(tokenFor(github.url));
   expect(before.stdout).not.toContain("behind");
@@ -59,7 +59,7 @@ test("explain names a head that Fleet has not seen, and says how Fleet polls", a
   expect(JSON.parse((await explained(tokenFor(github.url), "--output=json")).stdout)).toMatchObject({ behind: { head } });
 });
 
-test("it does not ask if the given policy has no grant for the repository", async () => {
+test("it does not query the host if the given policy has no grant for the repository", async () => {
   addGitRepo();
   const head = await push();
   const withGrant = async (to: string) => await explained(tokenFor(github.url), `--repository-policy=fleet-default=${to}`);
@@ -67,7 +67,7 @@ test("it does not ask if the given policy has no grant for the repository", asyn
   expect((await withGrant("acme/other")).stdout).not.toContain(head);
 });
 
-test("it asks with the account of a Notification", async () => {
+test("it queries the host with the account of a Notification", async () => {
   addGitRepo({ disablePolling: true });
   objects.create(kinds.secret, { metadata: { name: "github" }, data: { token: btoa("ada-token") } }, place);
   const account = { apiUrl: github.url, auth: { tokenSecretRef: { name: "github", key: "token" } } };
@@ -83,7 +83,7 @@ test.each([{ paused: true }, { revision: "v1" }])("a GitRepo with %j is not behi
   expect((await explained(tokenFor(github.url))).stdout).not.toContain("behind");
 });
 
-test("it says the rest if the token is wrong, a variable is unusable, or the host is silent", async () => {
+test("it prints the rest if the token is wrong, a variable is invalid, or the host does not respond", async () => {
   const silent = createServer(() => deadlines.moveTo(5_001));
   await new Promise<void>((resolve) => silent.listen(0, "127.0.0.1", resolve));
   onTestFinished(() => silent.close().closeAllConnections());

@@ -13,17 +13,19 @@ import type { LiveGitRepo } from "../live-cluster.ts";
 import { formatRoughDuration } from "./duration.ts";
 import type { CommandContext } from "../command.ts";
 
-/** A person waits for the explanation, which is useful without the host's answer too. */
+/** A user is waiting for the explanation, which is useful even without the host's response. */
 const timeoutMs = 5_000;
 
-/** The head of a GitRepo's branch, which is not the commit that Fleet has. */
+/** The head of a GitRepo's branch, if Fleet has not picked it up. */
 export interface UnseenHead {
   readonly head: string;
-  /** Since when `run` knows that Fleet is behind; Infinity if it has stored nothing about that. */
+  /** When `run` detected that Fleet is behind; Infinity if it has stored nothing about that. */
   readonly sinceMs: number;
 }
 
-/** Asks the git host. null if Fleet has the head or follows no branch, the namespace has no grant, or no answer comes in time. */
+/**
+ * Queries the git host. null if Fleet has the head or follows no branch, the namespace has no grant, or the request times out.
+ */
 export async function findUnseenHead(
   { view, memory }: LiveGitRepo,
   rules: readonly Rule[],
@@ -55,7 +57,7 @@ async function fetchBranchHead(
   return result.kind === "head" ? result.sha : null;
 }
 
-/** A paragraph for the explanation. It says how Fleet polls, so that the reader can tell whether waiting will help. */
+/** A paragraph for the explanation. It describes how Fleet polls, so that the user can see whether waiting will help. */
 export function formatUnseenHead(unseen: UnseenHead | null, gitRepo: GitRepoRecord, now: number): string {
   if (unseen === null) return "";
   const { pollingDisabled, pollingIntervalMs, lastPollingMs } = gitRepo;

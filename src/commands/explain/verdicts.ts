@@ -7,7 +7,7 @@ import { evaluateLiveRule, type LiveSnapshot, getStoredOutcome } from "../live-r
 
 /** The verdict on the clusters of one target. */
 export interface LiveVerdict extends Pick<RolloutEvaluation, "rollout" | "evaluated" | "listClusters"> {
-  /** The Notifications that judge like this; empty if none selects the GitRepo. */
+  /** The Notifications that have this verdict; empty if none selects the GitRepo. */
   readonly notifications: readonly string[];
   /** The commit was deployed there at some time, even if it is unhealthy now; null if `run` has stored nothing about it. */
   readonly hasRun: boolean | null;
@@ -45,7 +45,7 @@ export function selectWorstVerdict<Item extends { readonly rollout: Rollout }>(a
   return all.reduce((worst, it) => (phaseSeverity[it.rollout.phase] > phaseSeverity[worst.rollout.phase] ? it : worst));
 }
 
-/** Nobody has watched the settle time, so a rollout that only waits for it counts as deployed. */
+/** This command cannot observe the settle time, so a rollout that only waits for it counts as deployed. */
 function evaluateWithDefaults({ live, now }: LiveSnapshot): RolloutEvaluation {
   return evaluateRollout({ ...live, timing: { ...timingDefaults, settleMs: 0 }, modified: "failure" }, now);
 }

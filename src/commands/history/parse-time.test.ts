@@ -55,7 +55,7 @@ test.each([
   "14:30 CET",
   "99999999999w",
   "14:30 +99",
-])("%j is refused, and not guessed", (typed) => {
+])("%j is rejected, and not guessed", (typed) => {
   expect(parsePastTime(typed, clock)).toEqual({
     problem: expect.stringMatching(/^is not a valid time\. Use a format/) as string,
   });

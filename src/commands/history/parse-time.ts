@@ -9,7 +9,7 @@ const amountPattern = /(\d+(?:\.\d+)?|an? )\s*(weeks?|w|days?|d|hours?|hrs?|h|mi
 const dateTimePattern =
   /^(\d{4}-\d\d-\d\d|today|yesterday)?(?:(?:^|t|,? |(?<=[a-z]) at )(\d\d?):(\d\d)(?::(\d\d)([.,]\d+)?)? ?(am|pm)?)? ?(z|utc|gmt)? ?(?:([+-])(\d\d?):?(\d\d)?)?$/;
 
-/** Reads a past time as people type it. Without a zone it is the reader's local time, and a day alone is its first moment. */
+/** Parses a past time as people type it. Without a zone it is the user's local time, and a date without a time means midnight. */
 export function parsePastTime(input: string, clock: Clock): { readonly ms: number } | { readonly problem: string } {
   const text = input.trim().toLowerCase().replaceAll(/\s+/g, " ").slice(0, 100);
   const ms = parseRelativeTime(text, clock.now) ?? parseUnixTime(text) ?? parseCalendarTime(text, clock) ?? parseToolTime(text);
@@ -36,7 +36,7 @@ function parseRelativeTime(text: string, now: number): number | null {
   );
 }
 
-/** Seconds as `date +%s` prints them, or milliseconds as in the address of a Grafana page. */
+/** Seconds as `date +%s` prints them, or milliseconds as in a Grafana URL. */
 function parseUnixTime(text: string): number | null {
   const [, seconds, milliseconds = "000"] = /^@?(\d{10})(\d{3})?$/.exec(text) ?? [];
   return seconds === undefined ? null : Number(seconds + milliseconds);
@@ -53,13 +53,13 @@ function parseCalendarTime(text: string, { now, offsetAt }: Clock): number | nul
   const parseOnDate = (date: string) => {
     const wall = `${date}T${String(hour).padStart(2, "0")}:${minutes}:${seconds}`;
     const wallMs = Date.parse(`${wall}${fraction.replace(",", ".")}Z`);
-    // Date.parse takes February 30 for a day in March.
+    // Date.parse accepts February 30 as a day in March.
     if (Number.isNaN(wallMs) || !new Date(wallMs).toISOString().startsWith(wall)) return null;
     return wallMs - offsetMs(wallMs - offsetMs(wallMs));
   };
   const daysAgo = (days: number) => parseOnDate(new Date(now + offsetMs(now) - days * dayMs).toISOString().slice(0, 10));
   if (day !== undefined) return day === "today" ? daysAgo(0) : day === "yesterday" ? daysAgo(1) : parseOnDate(day);
-  // A clock time alone is the last time that the clock showed it.
+  // A time without a date means its most recent occurrence.
   return (daysAgo(0) ?? now) > now ? daysAgo(1) : daysAgo(0);
 }
 
@@ -76,7 +76,7 @@ function toOffsetMinutes(sign: string | undefined, hours: number, minutes: numbe
   return (sign === "-" ? -1 : 1) * (hours * 60 + minutes);
 }
 
-/** What `git log`, `date -u` and mail headers print. Date.parse makes a time of almost any text, so the form is checked first. */
+/** What `git log`, `date -u` and mail headers print. Date.parse accepts almost any text, so the format is checked first. */
 function parseToolTime(text: string): number | null {
   const isKnownFormat =
     /^[a-z]{3},? ([a-z]{3} \d\d?|\d\d? [a-z]{3} \d{4}) \d\d:\d\d:\d\d (utc \d{4}|(\d{4} )?(gmt|utc|[+-]\d{4}))$/.test(text);

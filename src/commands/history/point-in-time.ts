@@ -15,13 +15,13 @@ import {
 import { getRolloutChange, toPastRolloutJson } from "./rollout-list.ts";
 import { type HistorySelection, createKeyCellsGetter } from "./selection.ts";
 
-/** What ran on each stage at a time. The first line shows how the time was understood. */
+/** What ran on each stage at a given time. The first line shows how the time was parsed. */
 export function buildPointInTimeOutput(selection: HistorySelection, atMs: number, view: TerminalView): CommandOutput {
   const { histories, bundles, getAppName } = selection;
-  // The histories of the stages go on where that of all clusters has ended.
+  // The histories of the stages continue where the history of all clusters ends.
   const hasEnded = (it: RolloutHistory) => it.target === "" && it.current.sinceMs <= atMs;
   const ended = new Set(listRetiredHistories(histories).filter(hasEnded));
-  // Today's trouble says nothing about that time, so the apps are sorted by name.
+  // Current problems are irrelevant to that time, so the apps are sorted by name.
   const apps = buildGitRepoApps(histories.filter((it) => !ended.has(it))).toSorted((one, other) =>
     `${one.namespace} ${one.name}` < `${other.namespace} ${other.name}` ? -1 : 1,
   );
@@ -30,7 +30,7 @@ export function buildPointInTimeOutput(selection: HistorySelection, atMs: number
     bundles.map((history) => ({ history, ...getStageAtTime(history, atMs) })),
     (it) => it.history.parent,
   );
-  // Before its bundles had histories, only the GitRepo's own knows what ran.
+  // For times before its bundles had histories, only the GitRepo's history shows what ran.
   const rowsOf = (it: (typeof snapshots)[number]) =>
     [bundleSnapshots.get(it.history)].find((bundleRows) => bundleRows?.some(({ state }) => state !== "unknown")) ?? it;
   const getKeyCells = createKeyCellsGetter(selection, view);

@@ -109,7 +109,10 @@ function buildRolloutCells(
   };
 }
 
-/** The last change of the app. An earlier version recorded none, and the commit stands for it unless that is known to be idle. */
+/**
+ * The last change of the app. An earlier release recorded none, so the commit is used instead, unless it is known not to have
+ * changed the app.
+ */
 export function getRolloutChange({ lastChange, title, author, isCommitIdle }: PastRollout): { title: string; author: string } {
   const change = lastChange ?? (isCommitIdle === true ? { title: "", author: "" } : { title, author });
   return { title: cleanUpTitle({ title: change.title }), author: change.author };
@@ -147,7 +150,7 @@ function listNotes(
   ];
 }
 
-/** Says where the list may have gaps. */
+/** Explains where the list may have gaps. */
 function describeHistoryBounds(histories: readonly RolloutHistory[], view: TerminalView): string {
   const starts = histories.map((it) => it.knownSinceMs).sort((one, other) => one - other);
   const [first, last] = [formatZonedTime(starts[0] ?? 0, view), formatZonedTime(starts.at(-1) ?? 0, view)];

@@ -7,7 +7,7 @@ import type { TerminalView } from "../terminal/view.ts";
 
 /** The histories that `history` reads. */
 export interface HistorySelection {
-  /** Those that were asked for: whole GitRepos, or the bundles of one app. */
+  /** The requested ones: whole GitRepos, or the bundles of one app. */
   readonly histories: readonly RolloutHistory[];
   /** The bundles of those GitRepos. */
   readonly bundles: readonly RolloutHistory[];
@@ -29,7 +29,7 @@ export function selectHistories({ all, named }: Pick<HistoryLookup, "all" | "nam
   };
 }
 
-/** The columns that tell these histories apart. */
+/** Returns a function that gives the cells which distinguish these histories. */
 export function createKeyCellsGetter(
   { histories, getAppName }: HistorySelection,
   view: TerminalView,

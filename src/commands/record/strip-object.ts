@@ -8,7 +8,7 @@ import { stripUrlCredentials } from "../../core/fleet/strip-credentials.ts";
 import { readBundleContent } from "../../kubernetes/versions/bundle-versions.ts";
 import { stripStatus } from "./strip-status.ts";
 
-/** `helm.valuesFrom` in a recording, if a Secret feeds the bundle. The Secret's name is not needed. */
+/** `helm.valuesFrom` in a recording, if the bundle takes values from a Secret. The Secret's name is not needed. */
 export const redactedValuesFrom = [{ secretKeyRef: {} }];
 
 const metadataFields =
@@ -27,8 +27,8 @@ const specFields: Readonly<Record<string, string>> = {
 };
 
 /**
- * Keeps what a replay and a bug report need of an object (src/commands/replay/README.md#what-a-recording-keeps). A field that is not named here
- * is left out, so a new field of Fleet's cannot bring values into a recording.
+ * Keeps what a replay and a bug report need of an object (src/commands/replay/README.md#what-a-recording-keeps). A field that is
+ * not named here is omitted, so a new Fleet field cannot leak values into a recording.
  */
 export function stripObject(raw: unknown, secretValueUsers = new SecretValueTracker()): unknown {
   const object = toObject(raw);
@@ -82,7 +82,7 @@ function reduceSpec(
         ...(isFromHelmOp && { helmOpOptions: {} }),
         resources,
         targets: gitValues === "byTarget" ? targets?.map((it) => ({ ...it, helm: {} })) : targets,
-        // Only their number is read: it tells the GitRepo's targets from those of a fleet.yaml.
+        // Only their number is read: it distinguishes the GitRepo's targets from those of a fleet.yaml.
         ...("targetRestrictions" in spec && { targetRestrictions: toArray(spec["targetRestrictions"]).map(() => ({})) }),
         ...(gitValues !== undefined && { valuesHash: "not recorded" }),
       };

@@ -17,8 +17,9 @@ interface StripOptions {
 }
 
 /**
- * Keeps numbers, flags and plain fields. The errors that Signalman reads are kept as it reads them, and a patch keeps its fields.
- * Every other text is left out: Fleet repeats errors in summaries and displays, on objects that do not show what feeds them.
+ * Keeps numbers, flags and plain fields. The errors that Signalman reads are kept in the form in which it reads them, and a patch
+ * keeps its field names. All other text is omitted: Fleet repeats errors in summary and display fields, on objects that do not
+ * show whether their values come from a Secret.
  */
 export function stripStatus(status: unknown, { kind, hasSecretValues }: StripOptions): unknown {
   if (status === undefined) return undefined;

@@ -1,7 +1,7 @@
 import type { ShownRequest } from "../dry-run-io.ts";
 import { formatTestTitle, type TestMessage } from "./test-message.ts";
 
-/** As a block of an `.http` file. `comments` are whole lines. */
+/** Formats a request as a block of an `.http` file. `comments` are whole lines. */
 export function formatRequestBlock(
   { method, url, headers, body, isFollowUp }: ShownRequest,
   test: TestMessage,

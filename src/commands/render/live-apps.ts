@@ -17,7 +17,7 @@ import { summarizeLocations } from "../../core/app/app-locations.ts";
 
 interface NamingOptions {
   readonly policy: RepositoryPolicy;
-  /** Without them, no cluster overrules the stage in a name. */
+  /** Without them, no cluster overrides the stage in a name. */
   readonly stageSources: StageSources | undefined;
 }
 
@@ -39,7 +39,10 @@ export function applyLiveAppNames(
   return { ...live, view: { ...live.view, gitRepo: { ...subject.gitRepo, ...names } } };
 }
 
-/** A sample of the event for each app and stage in the rule's target. A filter for failures must be tried while the app is healthy. */
+/**
+ * A sample of the event for each app and stage in the rule's target. Samples let the user test a filter for failures while the
+ * app is healthy.
+ */
 export function buildAppTestMessages(
   rule: Rule,
   { rollout, event, skipReason }: { rollout: Rollout; event: AppEvent; skipReason: string },

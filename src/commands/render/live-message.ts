@@ -30,7 +30,7 @@ interface MessageInput {
 
 interface LiveMessage {
   readonly message: Message;
-  /** Why history and pull requests are left out; "" if they are not. */
+  /** Why history and pull requests are omitted; "" if they are not. */
   readonly omitReason: string;
 }
 
@@ -88,7 +88,7 @@ async function fetchContent(
   };
 }
 
-/** What a message about the commit `head` can say before the git host is asked. */
+/** The content of a message about the commit `head`, before the git host is queried. */
 function buildBaseContent(event: LiveEvent, head: string, stream: StreamState | null): MessageContent {
   const acknowledged = stream?.acknowledged ?? null;
   return {

@@ -13,7 +13,7 @@ export function applyLiveTargets(
   return notifications.map((it) => (hasUnresolvedTargets(it) ? applyTargetsFrom(it, applied).notification : it));
 }
 
-/** The specs in effect in the namespace. Empty if the reader may not list them, or Signalman is not installed. */
+/** The specs in effect in the namespace. Empty if the user may not list them, or Signalman is not installed. */
 export async function readAppliedNotifications(
   client: KubernetesClient,
   namespace: string,

@@ -28,9 +28,9 @@ import { listDistinctStages } from "../../core/app/stage.ts";
 import { isSameValue } from "../../core/fleet/same-record.ts";
 
 /**
- * The messages that Notifications would send for a GitRepo's current state, using the judge and the stored streams of `run`. A
- * trial is unfit if the event does not match the rollout's phase, so nothing untrue is sent. An App event is always a sample.
- * Rejects if the cluster cannot be read or has no such GitRepo.
+ * The messages that Notifications would send for a GitRepo's current state, using the evaluation and the stored streams of `run`.
+ * A message is skipped if the event does not match the rollout's phase, so nothing untrue is sent. An App event is always a
+ * sample. Rejects if the cluster cannot be read or has no such GitRepo.
  */
 export async function buildLiveTestMessages(
   notifications: readonly Notification[],
@@ -61,7 +61,7 @@ export async function buildLiveTestMessages(
     notes.add(
       `none of these Notifications selects ${namespace}/${name}. A Notification selects GitRepos in its own namespace that match spec.gitRepos`,
     );
-  // The files replace the Notifications of their names. All others give stages too.
+  // The files replace the cluster's Notifications of the same names. The other Notifications also define stages.
   const others = applied.filter((one) => namespaced.every((it) => !isSameValue(it.identity, one.identity)));
   const stageSources = resolveRules([...namespaced, ...others]).getStageSources(gitRepo);
   const live = applyLiveAppNames(liveGitRepo, cluster, { policy, stageSources });

@@ -10,7 +10,7 @@ import { DryRunHosts } from "../../hosts/dry-run-hosts.ts";
 import type { GitHubUrlSettings } from "../../core/destination/hosts/github-urls.ts";
 import { parseRepository } from "../../core/git/parse-repository.ts";
 
-/** The requests that a rule would send. `skipReason` is the reason if it sends nothing, otherwise "". */
+/** The requests that a rule would send. `skipReason` is set if it sends nothing, and is otherwise "". */
 export interface RenderResult {
   readonly requests: readonly ShownRequest[];
   readonly skipReason: string;
@@ -29,7 +29,7 @@ export function getFailureCode(failure: NonNullable<RenderResult["failure"]>): s
   return failure.kind === "park" ? failure.code : "Retrying";
 }
 
-/** The requests of all steps of a trial. */
+/** The requests of all steps of a test message. */
 export async function renderTestMessage(test: TestMessage, options: RenderTestOptions): Promise<RenderResult> {
   const skipReason = explainSkip(test);
   if (skipReason !== "") return { requests: [], skipReason, failure: null };
@@ -67,7 +67,7 @@ export async function applyTestStep(
 ): Promise<SendOutcome> {
   const { rule, message, stream, thread } = step;
   const attempt = { rule, message, stream, instance, repository: parseRepository(message.gitRepo.repo), verify: false, thread };
-  // A trial has no ledger, from which `run` takes the apps of a row.
+  // A test message has no ledger, from which `run` takes the apps of a row.
   const row = { ...buildMessageRow(message), apps: message.apps };
   return await sendToDestination(attempt, { ...io, getRows: () => [row], now: () => message.createdMs }, signal);
 }

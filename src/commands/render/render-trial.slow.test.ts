@@ -89,7 +89,7 @@ function settingsFor({ rule }: TestMessage): Settings {
   return sampleSettings({ appId: app.id, privateKey, webhookSecret: "hush", app: true, gitHubApiUrl });
 }
 
-/** The requests that `run` sends for a trial, with real clients, a simulated GitHub and a receiver. */
+/** The requests that `run` sends for a test message, with real clients, a simulated GitHub and a receiver. */
 async function sent(trial: TestMessage): Promise<ShownRequest[]> {
   const requests: ShownRequest[] = [];
   const { clients } = await startGitHub({

@@ -6,7 +6,7 @@ import type { Notification } from "../../core/notification/schema/notification.t
 
 /**
  * Chooses a GitRepo name that `run` would route to the rule: it matches `gitRepos.names` of the rule's Notifications, and of no
- * other override among `notifications`. The sample keeps its usual name if that qualifies.
+ * other override among `notifications`. The sample keeps its default name if that qualifies.
  */
 export function chooseSampleName(rule: Rule, notifications: readonly Notification[], sample: SelectedGitRepo): string {
   const isOwn = (it: Notification) => listRuleNotifications(rule).some((identity) => isSameValue(identity, it.identity));

@@ -13,7 +13,10 @@ const entryStatusByEvent: Partial<Record<EventType, EntryState["status"]>> = {
   GitRepoRolledBack: "rolledBack",
 };
 
-/** With `scope: apps`, `run` takes each status from the ledger. A sample has no ledger, so this makes its pull request's entry. */
+/**
+ * With `scope: apps`, `run` takes each status from the ledger. A sample has no ledger, so this builds the entry for its pull
+ * request.
+ */
 export function addSampleAppStatuses(rule: Rule, message: Message): Message {
   const { event, commit, rolledBackTo, rollout, apps, createdMs } = message;
   const [entryStatus, [pullRequest]] = [entryStatusByEvent[event], message.pullRequests];

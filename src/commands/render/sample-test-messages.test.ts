@@ -14,7 +14,7 @@ test.each([
   expect(tests.map((it) => it.message.endsFailure)).toEqual([endsFailure]);
 });
 
-test("a filter that misses a target's spelling gets a remark", () => {
+test("a filter that misspells a target gets a note", () => {
   const destinations = `destinations: [{ name: chat, when: 'stage == "prod"', ${template("{}")} }]`;
   const written = notification(`targets: [{ name: production, match: { clusterGroup: a } }]\n${destinations}`);
   expect(buildSampleTestMessages([written], "GitRepoReady").notes).toEqual([

@@ -68,12 +68,12 @@ export function buildSampleTestMessages(
   };
 }
 
-/** Warns of each filter that names a stage in vain. */
+/** Warns about each filter that names a stage that does not exist. */
 export function listUnknownStageWarnings(notifications: readonly Notification[], known: KnownStages): readonly string[] {
   return notifications.flatMap((it) => findUnknownStages(it, known)).map((it) => `${it.message} [${it.code}]`);
 }
 
-/** Such a receiver gets a success as a recovery, which resolves the alert that a trial of a failure has opened. */
+/** Such a receiver gets a success as a recovery, which resolves the alert that a test failure has opened. */
 function mayReadEndsFailure({ config, when }: Rule): boolean {
   const getsWholeEvent = isWebhook(config) ? config.format !== "template" : getDestinationTraits(config.type).repeatsMessage;
   return getsWholeEvent || JSON.stringify([config, when?.source]).includes("endsFailure");
@@ -84,7 +84,7 @@ function buildSample(
   settings: SampleSettings,
 ): Message {
   const { sampleStage = "" } = settings;
-  // A stage that is no target stands for one that a label or a name gives.
+  // A stage that is not a target is treated as one that comes from a label or a name.
   const stageField =
     sampleStage === "" || rule.targets.targets.some((it) => it.name === sampleStage) ? {} : { stage: sampleStage };
   const { gitRepo } = createSampleMessage(event);

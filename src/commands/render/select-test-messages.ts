@@ -6,7 +6,7 @@ import { listRuleNotifications } from "../../core/notification/rule.ts";
 
 const getAppName = ({ message }: TestMessage) => buildFilterData(message).app.name;
 
-/** The flags that choose among the trials, each with the name that it is compared with. */
+/** The flags that select among the test messages, each with the name that it is compared with. */
 const selectorFlags = [
   {
     what: "Notification",
@@ -18,7 +18,7 @@ const selectorFlags = [
   { what: "stage", setting: "sampleStage", nameOf: (it: TestMessage) => buildFilterData(it.message).stage },
 ] as const;
 
-/** The trials that the flags ask for, or the error if a flag matches nothing. */
+/** The test messages that the flags select, or the error if a flag matches nothing. */
 export function selectTestMessages(all: readonly TestMessage[], settings: Settings): readonly TestMessage[] | string {
   let tests = all;
   for (const { what, setting, nameOf } of selectorFlags) {

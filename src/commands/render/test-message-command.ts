@@ -24,17 +24,17 @@ import { withDefaultNamespace } from "../check/placeholders.ts";
 import { resolveGitRepoNamespace, checkNamespaceConflict } from "../named-git-repo.ts";
 
 export interface TestCommandContext extends CommandContext {
-  /** The rules that were asked for, each with the message that it would get. */
+  /** The selected rules, each with the message that it would get. */
   readonly tests: readonly TestMessage[];
   readonly notifications: TestMessageSet["notifications"];
   /** The Signalman instance that would send the messages. */
   readonly instance: Instance;
-  /** The names of the Secrets that stand in the files. */
+  /** The names of the Secrets that are defined in the files. */
   readonly secretsInFiles: readonly string[];
 }
 
 /**
- * Makes `render` or `send`, which reads the files, validates them as `check` does, and resolves them for a sample or for the
+ * Defines `render` or `send`, which reads the files, validates them as `check` does, and resolves them for a sample or for the
  * GitRepo of `--gitrepo`. Its exit code is that of `use`, or:
  * - 1 if a Notification is invalid or the cluster cannot be read
  * - 2 for wrong usage or an unreadable file
@@ -110,14 +110,14 @@ function checkFlagConflicts(event: EventType, settings: Settings): string {
   return `${event} cannot be built from a GitRepo's current state. Omit --gitrepo to use a sample, or choose an app event or one of ${liveEvents.join(", ")}.`;
 }
 
-/** Gives the trial the installation's name, as `run` does with its rules and messages. */
+/** Sets the installation's name, as `run` does for its rules and messages. */
 function setInstallation(test: TestMessage, installation: string): TestMessage {
   if (installation === "") return test;
   const rule = { ...test.rule, installation };
   return { ...test, rule, message: assignWebhookId({ ...test.message, installation }, test.stream, rule) };
 }
 
-/** Gives the trial the board's address. The files seldom show the history that `run` would ask for. */
+/** Links the message to the board even without a history destination. `run` requires one, but the files seldom contain it. */
 function addBoardLink(test: TestMessage, boardUrl: string): TestMessage {
   if (boardUrl === "") return test;
   const rule = { ...test.rule, boardUrl };

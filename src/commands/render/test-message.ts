@@ -25,7 +25,7 @@ export interface TestMessage {
   readonly stream: string;
   /** A reason not to send the message, apart from `events` and `when`; "" if there is none. */
   readonly skipReason: string;
-  /** Set in the step that tries a webhook's follow-ups (test-steps.ts). */
+  /** Set in the step that tests a webhook's follow-ups (test-steps.ts). */
   readonly thread?: WebhookThread;
 }
 
@@ -35,7 +35,7 @@ export interface TestMessageSet {
   readonly notifications: readonly Notification[];
   /** Conflicts between the Notifications. */
   readonly problems: readonly NotificationProblem[];
-  /** Facts that could not be found out. */
+  /** Notes on facts that could not be determined. */
   readonly notes: readonly string[];
   /** For comment markers: the uid of the cluster in which the installation began, or a placeholder for a sample. */
   readonly clusterUid: string;
@@ -74,12 +74,12 @@ export function explainSkip({ rule, message, skipReason }: TestMessage): string 
   return result.kind === "no" ? `"when" is false for ${describeFilterInput(message)}` : "";
 }
 
-/** True if only `when` keeps the trial from being sent. */
+/** True if only `when` keeps the message from being sent. */
 export function isFilteredOut(test: TestMessage): boolean {
   return explainSkip(test) !== "" && explainSkip({ ...test, rule: { ...test.rule, when: null } }) === "";
 }
 
-/** A preset sends the end of each failure that it has sent. So for an end, the failure before it counts too. */
+/** A preset sends the recovery of each failure that it has sent. So a recovery also passes if the failure before it would. */
 function evaluateFilter({ rule, message }: Pick<TestMessage, "rule" | "message">): ConditionResult {
   const evaluate = (it: Message): ConditionResult => evaluateRuleFilter({ ...rule, events: new Set([it.event]) }, it);
   const { endsFailure, ...before } = message;

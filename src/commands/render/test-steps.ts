@@ -5,8 +5,8 @@ import { hasFollowUp, mayStartThread } from "../../core/message/webhook/webhook-
 import type { TestMessage } from "./test-message.ts";
 
 /**
- * Performs a trial in one step, or a webhook with `followUp` in two: the first request, and then the follow-ups for the same event
- * with what the first has remembered. Returns the outcome of the last step that was performed.
+ * Performs a test message in one step, or a webhook with `followUp` in two: the first request, and then the follow-ups for the
+ * same event, with the values stored from the first response. Returns the outcome of the last step that was performed.
  */
 export async function runTestSteps(
   test: TestMessage,
@@ -22,12 +22,12 @@ export async function runTestSteps(
   if (first.kind !== "delivered") return first;
   const { thread, remark } = first;
   if (thread === undefined) return { kind: "park", code: "Refused", reason: `the first request was accepted, but ${remark}` };
-  // What was just made cannot be lost. A 404 means a wrong path here, and must not begin another thread.
+  // A thread that was just created cannot be lost. A 404 means a wrong path here, and must not start another thread.
   const strict = { ...config, followUp: { ...config.followUp, lostWhen: "false" } };
   return await perform({ ...test, rule: { ...rule, config: strict }, thread });
 }
 
-/** The failure that comes before a recovery, which begins nothing itself. */
+/** The failure that precedes a recovery, because a recovery cannot start a thread itself. */
 function toPrecedingFailure({ endsFailure: _endsFailure, ...message }: Message): Message {
   const failure = { kind: "job", message: "This is only a test.", clusters: [] } as const;
   const event = message.appUpdate === undefined ? "GitRepoFailed" : "AppFailed";

@@ -3,9 +3,9 @@ import { redactedValuesFrom } from "../record/strip-object.ts";
 import type { Recording } from "./recording.ts";
 
 /**
- * Counts a bundle as fed if the recording cannot show that it is not. Up to build 4 of 0.1.0, `record` left `valuesFrom` out, which
- * concerns all bundles. Up to build 5, it left the Clusters' `templateValues` out, which concerns those with Helm values.
- * test/upgrade/README.md lists the builds.
+ * Assumes that a bundle takes values from a Secret unless the recording shows that it does not. Up to build 4 of 0.1.0, `record`
+ * omitted `valuesFrom`, which affects all bundles. Up to build 5, it omitted the Clusters' `templateValues`, which affects those
+ * with Helm values. test/upgrade/README.md lists the builds.
  */
 export function assumeSecretValues(recording: Recording): Recording {
   const uncertain = findBundlesWithUnknownValues(recording.changes.map((it) => toObject(it.object)));
@@ -28,7 +28,7 @@ function findBundlesWithUnknownValues(objects: readonly RawObject[]): ReadonlySe
   return new Set(bundles.map((it) => toObject(it["metadata"])["name"]));
 }
 
-/** Fleet always writes options. That `record` kept none, or only those that name a chart, and `keepResources`. */
+/** Fleet always writes options. The old `record` kept none, or only those that name a chart, and `keepResources`. */
 function showsValuesFrom(options: unknown): boolean {
   if (options === undefined) return false;
   const { helm, ...others }: RawObject = toObject(options);

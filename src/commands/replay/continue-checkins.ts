@@ -5,8 +5,8 @@ import type { CoreState } from "../../core/state/core-state.ts";
 import type { Engine } from "../../engine/engine.ts";
 
 /**
- * Lets the agents check in after a recording's last line. Otherwise every cluster would go offline.
- * An agent that is overdue stays silent. So does one that a bundle still waits for: a check-in would confirm its outdated status.
+ * Simulates the agents' check-ins after a recording's last line. Otherwise every cluster would go offline. An agent that is
+ * overdue gets none. Nor does one that a bundle still waits for: a check-in would confirm its outdated status.
  */
 export function continueCheckins(state: CoreState, engine: Engine, clock: Clock): void {
   const schedule = ({ isLastSeenEstimated: _replaced, ...cluster }: ClusterRecord) =>

@@ -13,8 +13,8 @@ export interface RepositoryBranch {
 
 /**
  * The head of a branch at `now`: the commit that Fleet's next poll found, or else its last poll. If a webhook shows a later push
- * before that poll, or Fleet never polled the branch, it is the newest commit that Fleet had heard of. Returns null if no GitRepo
- * in the recording follows the branch.
+ * before that poll, or Fleet never polled the branch, it is the newest commit that Fleet had seen. Returns null if no GitRepo in
+ * the recording follows the branch.
  */
 export function findPolledHead(
   { recording, commits }: { recording: Recording; commits: RecordedCommits },
@@ -48,7 +48,7 @@ export function findPolledHead(
 
 type GitRepoStates = ReadonlyMap<string, readonly { readonly ms: number; readonly gitRepo: GitRepoRecord }[]>;
 
-/** A cache, because a chat asks for each head every five minutes. */
+/** Cached, because a chat destination queries each head every five minutes. */
 const cache = new WeakMap<Recording, GitRepoStates>();
 
 /** The recorded states of all GitRepos, by repository. */

@@ -5,7 +5,7 @@ const pullRequestSchema = z.looseObject({
   number: z.number(),
   title: z.string().catch(""),
   headSha: z.string().catch(""),
-  /** The branches from which and into which it was merged; "" if the file does not say. */
+  /** The source and target branches; "" if the file does not have them. */
   head: z.string().catch(""),
   base: z.string().catch(""),
   files: z.array(z.string()).optional(),
@@ -26,7 +26,7 @@ export type RecordedCommit = z.output<typeof recordedCommitSchema>;
 
 export interface RecordedPullRequest extends z.output<typeof pullRequestSchema> {
   readonly merge: RecordedCommit;
-  /** Its place in the order of merges, from 1. */
+  /** Counts from 1. */
   readonly mergeOrder: number;
 }
 
@@ -50,7 +50,7 @@ export class RecordedCommits {
     return this.#bySha.get(sha) ?? (sha.length < 7 ? undefined : [...this.#bySha.values()].find((it) => it.sha.startsWith(sha)));
   }
 
-  /** The commit and its ancestors. `isComplete` is false if the recording lacks the line of one of them. */
+  /** The commit and its ancestors. `isComplete` is false if one of them is missing from the recording. */
   findReachable(sha: string): { readonly shas: ReadonlySet<string>; readonly isComplete: boolean } {
     const shas = new Set([sha]);
     for (const it of shas) for (const parent of this.#bySha.get(it)?.parents ?? []) shas.add(parent);

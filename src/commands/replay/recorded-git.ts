@@ -6,7 +6,7 @@ import { assignPullRequests } from "../../hosts/shared/merged-request.ts";
 import type { Comparison, FileDiff, FoundCommit, HostGit, ListedCommit } from "../../ports/git-host.ts";
 import type { RecordedCommits, RecordedPullRequest } from "./recorded-commits.ts";
 
-/** The real host could answer, but the recording cannot. Asking again would not help. */
+/** The real host would have this data, but the recording does not. A retry would not help. */
 export class NotRecordedError extends Error {
   override readonly name = "NotRecordedError";
 }
@@ -14,13 +14,13 @@ export class NotRecordedError extends Error {
 interface RecordedRepository {
   readonly commits: RecordedCommits;
   readonly numberPrefix: string;
-  /** The address of a pull request's page, up to its number. */
+  /** The URL of a pull request's page, without its number. */
   readonly pullRequestsUrl: string;
   /** The head of a branch; null if it is unknown. */
   readonly headOf: (branch: string) => string | null;
 }
 
-/** One repository's history, from a recording. It has only the facts: what they mean is decided by the code of `run`. */
+/** One repository's history, from a recording. It only supplies the data, which the code of `run` interprets. */
 export class RecordedGit implements HostGit {
   readonly numberPrefix: string;
   readonly #repository: RecordedRepository;
@@ -42,7 +42,7 @@ export class RecordedGit implements HostGit {
   }
 
   async branchHead(branch: string): Promise<string> {
-    // The default branch has no name here. It is asked for only to find the merges that brought a commit.
+    // The default branch has no name here. It is queried only to find the merges that introduced a commit.
     const sha = branch === "" ? this.#commits.newest : this.#repository.headOf(branch);
     if (sha === null) throw new NotRecordedError("a recording does not contain branch heads");
     return sha;

@@ -21,7 +21,10 @@ interface RecordedHostOptions {
 
 const pullRequestPaths: Readonly<Record<HostName, string>> = { github: "pull", gitea: "pulls", gitlab: "-/merge_requests" };
 
-/** The reader of `run`, on a recorded history. As in `run`, a repository has a history only if an account could ask its host. */
+/**
+ * The git reader of `run`, on a recorded history. As in `run`, a repository has a history only if an account could query its
+ * host.
+ */
 export function createRecordedReader({ clock, ...recorded }: RecordedHostOptions): RepositoryHost {
   const reader = new GitReader({ getHost: createRecordedHosts(recorded), clock });
   return {
@@ -29,7 +32,7 @@ export function createRecordedReader({ clock, ...recorded }: RecordedHostOptions
     branchHead: (query, signal) => reader.branchHead(query, signal).then(markFinal),
     pullRequests: (query, signal) => reader.pullRequests(query, signal).then(markFinal),
     pullRequest: (query, signal) => reader.pullRequest(query, signal).then(markFinal),
-    // A commit of a source repository may exist although the recording lacks it.
+    // A commit of a source repository may exist even if it is missing from the recording.
     async commit(query, signal) {
       const result = await reader.commit(query, signal);
       return result.kind === "commitNotKnown"

@@ -48,22 +48,25 @@ export interface ReplayOptions {
   readonly commits: readonly RecordedCommit[];
   /** The raw objects, as a cluster would hold them. */
   readonly notifications: readonly unknown[];
-  /** GitHub can be asked where a branch's head is. */
+  /** True if the simulated GitHub responds to queries for a branch's head. */
   readonly gitHubConfirms?: boolean;
   readonly settings?: GitHubUrlSettings & { readonly agentCheckinIntervalMs?: number };
   /** `SIGNALMAN_NAME`. */
   readonly name?: string;
-  /** A recording has no workloads. A caller that knows them can answer for its clusters. */
+  /** A recording has no workloads. A caller that has them can supply them for its clusters. */
   readonly workloads?: Omit<WorkloadConnection, "close"> | undefined;
   /** A caller that reads the histories can keep them itself. Their writes are then not among the requests. */
   readonly histories?: HistoryStore | undefined;
-  /** A chat asks for each head every five minutes, also after the last line. A caller with short deadlines can end sooner. */
+  /**
+   * A chat destination queries each head every five minutes, even after the last line. A caller with short deadlines can end
+   * sooner.
+   */
   readonly runOnMs?: number;
 }
 
 /**
  * Plays a recording through the engine of `run` under a virtual clock, and passes each request to `onRequest` in order. GitHub's
- * responses are assumed, and every webhook succeeds. `onBlocked` receives the reason when a message is not sent.
+ * responses are simulated, and every webhook succeeds. `onBlocked` receives the reason when a message is not sent.
  */
 export async function replayRecording(
   {

@@ -29,7 +29,7 @@ function describeUnsent({ rule, message }: { rule: Rule; message: Message }, why
   return `${formatTestTitle({ rule })} does not send ${event} for ${namespace}/${name}: ${why}`;
 }
 
-/** One remark for each Notification that selects no GitRepo in the recording. `notifications` are valid raw objects. */
+/** One note for each Notification that selects no GitRepo in the recording. `notifications` are valid raw objects. */
 export function describeUnusedNotifications(notifications: readonly unknown[], recording: Recording): readonly string[] {
   const records = recording.changes.map(({ object }) => projectObject(object)).filter((it) => it?.kind === "GitRepo");
   const names = [...new Set(records.map(({ namespace, name }) => `${namespace}/${name}`))].sort();

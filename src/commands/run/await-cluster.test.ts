@@ -8,7 +8,7 @@ import { awaitCluster, requirementsCheckMs, requirementsRetryMs } from "./await-
 
 const statusReasons: Readonly<Record<number, string>> = { 0: "Disconnected", 403: "Forbidden", 404: "NotFound" };
 
-/** Runs `awaitCluster` under a virtual clock. The cluster refuses the path suffixes and `verb resource` pairs in `refused`. */
+/** Runs `awaitCluster` under a virtual clock. The cluster denies the path suffixes and `verb resource` pairs in `refused`. */
 function setting({ minor = "34", from = {} }: { minor?: string; from?: Readonly<Record<string, number>> } = {}) {
   const refused = new Map(Object.entries(from));
   const answer = (path: string): KubernetesObject => {
@@ -46,7 +46,7 @@ function setting({ minor = "34", from = {} }: { minor?: string; from?: Readonly<
   return { refused, lines, health, stopping, uid, pass };
 }
 
-test("a replica is ready, and stands for the Lease, once the cluster has all that it needs", async () => {
+test("a replica is ready, and competes for the Lease, once the cluster meets all requirements", async () => {
   const from = { "/gitrepos": 404, "/notifications": 404, "/bundles": 403, "create deliveries": 403 };
   const { refused, lines, health, uid, pass } = setting({ from });
   await pass(0);

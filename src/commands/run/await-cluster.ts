@@ -5,13 +5,13 @@ import { checkKubernetesVersion, checkRequirements } from "../../kubernetes/requ
 import type { HealthProbes } from "../../telemetry/health.ts";
 import type { Log } from "../../telemetry/log.ts";
 
-/** The pause between two checks of a replica's requirements in the cluster: if all are met, and if one is missing. */
+/** The interval between checks of the cluster's requirements: the first applies if all are met, the second if one is missing. */
 export const requirementsCheckMs = 60_000;
 export const requirementsRetryMs = 2_000;
 
 interface AwaitClusterOptions {
   readonly client: Pick<KubernetesClient, "get" | "list" | "create">;
-  /** Where the Lease is. */
+  /** The namespace of the Lease. */
   readonly namespace: string;
   readonly clock: Clock;
   readonly health: HealthProbes;

@@ -22,7 +22,7 @@ async function mount(version: string, secret: Readonly<Record<string, string>>):
   await rename(join(folder, "..new"), join(folder, "..data"));
 }
 
-/** Whether a change is seen within some looks. */
+/** Whether a change is detected within a few polls. */
 async function isChangeSeen(path: string, change: () => Promise<void>): Promise<boolean> {
   const clock = new VirtualClock(0);
   const stopping = new AbortController();
@@ -43,7 +43,7 @@ test("new keys in a mounted Secret are a change; remounting the same keys is not
   expect(await isChangeSeen(folder, () => mount("3", { APP_ID: "2", PRIVATE_KEY: "b" }))).toBe(true);
 });
 
-test("a Secret that comes later is a change", async () => {
+test("a Secret that is created later is a change", async () => {
   expect(await isChangeSeen(folder, () => mount("1", { APP_ID: "1" }))).toBe(true);
   expect(await isChangeSeen(join(folder, "none"), async () => {})).toBe(false);
 });

@@ -11,7 +11,8 @@ interface GitHubAccess {
 export function resolveGitHubAccess(settings: Settings): GitHubAccess {
   const { app, appId, gitHubToken, webhookSecret, restartOn } = settings;
   const access = { ...settings, app: app && webhookSecret !== "" };
-  // The manifests watch the App's Secret only if they expect one. Otherwise a destination's condition says what it lacks.
+  // The install manifests watch the App's Secret only if they expect one. Otherwise a destination's condition reports what is
+  // missing.
   if (appId === 0 && gitHubToken === "") return { settings: access, warning: restartOn === "" ? "" : noAccountWarning };
   return { settings: access, warning: app && appId !== 0 && webhookSecret === "" ? noWebhooksWarning : "" };
 }

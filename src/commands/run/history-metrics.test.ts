@@ -6,7 +6,7 @@ import type { HistoryStore } from "../../ports/ports.ts";
 import { createMetrics } from "../../telemetry/metrics.ts";
 import { addOutcomeMetrics } from "./history-metrics.ts";
 
-/** The series that are not 0 after these writes. Each write meets one conflict first, and "refused" is never stored. */
+/** The series that are not 0 after these writes. Each write gets one conflict first, and "refused" is never stored. */
 async function seriesAfter(...writes: readonly (readonly PastRollout[] | "refused")[]): Promise<readonly string[]> {
   let kept: StoredHistory | null = null;
   let isRefused = false;
@@ -30,7 +30,7 @@ async function seriesAfter(...writes: readonly (readonly PastRollout[] | "refuse
   return body.split("\n").filter((it) => /^signalman_rollout(s_total|_seconds_sum)/.test(it) && !it.endsWith(" 0"));
 }
 
-test("each outcome of a rollout is counted once, and its duration is that of the first", async () => {
+test("each outcome of a rollout is counted once, and only the first one records a duration", async () => {
   const first = (outcome: PastRollout["outcome"]) => samplePastRollout(1, { outcome });
   const writes = [[first("deploying")], [first("failed")], [first("failed")], [first("recovered")]];
   expect(await seriesAfter(...writes, [samplePastRollout(2), first("recovered")])).toEqual([
@@ -42,6 +42,6 @@ test("each outcome of a rollout is counted once, and its duration is that of the
   ]);
 });
 
-test("neither what ran before the history began nor a refused write is counted", async () => {
+test("neither what ran before the history began nor a rejected write is counted", async () => {
   expect(await seriesAfter([samplePastRollout(1, { wasFound: true })], "refused")).toEqual([]);
 });

@@ -3,8 +3,8 @@ import type { HistoryStore } from "../../ports/ports.ts";
 import type { Metrics } from "../../telemetry/metrics.ts";
 
 /**
- * Counts the outcomes that each write adds to a history. A target has one history however many destinations it has, and a
- * repeated message adds nothing to it. So no outcome is counted twice, even after a restart.
+ * Wraps the store to count the outcomes that each write adds to a history. A target has one history however many destinations it
+ * has, and a repeated message adds nothing to it. So no outcome is counted twice, even after a restart.
  */
 export function addOutcomeMetrics(store: HistoryStore, metrics: Metrics): HistoryStore {
   // Prometheus' `increase()` misses a series that starts at 1.
@@ -31,7 +31,7 @@ function countOutcome(
   before: PastRollout | undefined,
   metrics: Metrics,
 ): void {
-  // What ran already when the history began is no rollout.
+  // A commit that was already running when the history began does not count as a rollout.
   const isPreexisting = wasFound === true && before === undefined;
   if (outcome === "deploying" || outcome === before?.outcome || isPreexisting) return;
   metrics.count("signalman_rollouts_total", { outcome });

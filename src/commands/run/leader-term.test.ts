@@ -10,7 +10,7 @@ import { LeaderTerm } from "./leader-term.ts";
 
 const cluster = useSimulatedCluster();
 
-/** A term that nothing but its cluster keeps from beginning. */
+/** A term whose start depends only on its cluster. */
 async function startTerm() {
   const { client: kubernetes, clock } = cluster();
   const metrics = await createMetrics();
@@ -101,7 +101,7 @@ test("a term writes the statuses that are not due yet before it ends", async () 
   const { term, end } = await startTerm();
   try {
     await until(() => status() !== undefined);
-    // The clock stands still, so the report of this edit never becomes due.
+    // The clock is stopped, so the report of this edit never becomes due.
     const edited = objects.patch(kinds.notification, { ...identity, patch: { spec: { suspend: true } } }, { nowMs: 0 });
     term.engine.feed({ kind: "notification", change: { kind: "put", object: edited } });
     await term.drain();

@@ -51,7 +51,7 @@ import { countPreflightFailures } from "../../core/active-rules/preflight/prefli
 import { countInvalidNotifications } from "../../core/active-rules/notification-report.ts";
 import { createSecretResolver } from "./secret-resolver.ts";
 
-/** The longest wait for the last status writes at a shutdown. They must not delay the next holder of the Lease. */
+/** The longest wait for the last status writes during shutdown. They must not delay the next holder of the Lease. */
 const lastStatusMs = 2_000;
 
 export interface LeaderTermOptions {
@@ -69,7 +69,7 @@ export interface LeaderTermOptions {
   > &
     GitHubUrlSettings &
     WorkloadAccessSettings;
-  /** Which process this is. */
+  /** The holder identity of this process. */
   readonly identity: string;
   /** NAMESPACE/NAME. */
   readonly lease: string;
@@ -154,7 +154,7 @@ export class LeaderTerm {
     void this.#workloads?.close();
   }
 
-  /** Never rejects: loading is tried until it succeeds or the term is over. */
+  /** Never rejects: loading is retried until it succeeds or the term ends. */
   async #start(): Promise<void> {
     const { clock, log, health, metrics, kubernetes, instance, settings } = this.#options;
     for (let failures = 1; !this.#held.aborted; failures += 1) {
@@ -207,7 +207,7 @@ export class LeaderTerm {
     await sweepHistories({ store: this.#histories, state: this.#state, clock, log }, this.#held);
   }
 
-  /** Nothing is sent or asked before the caches are filled, so the inventory has every Cluster. */
+  /** No message or query is sent before the caches are synced, so the inventory has every Cluster. */
   #secretPolicy(): SecretPolicy {
     return {
       requiresLabel: this.#options.settings.requireSecretLabel,
@@ -263,7 +263,7 @@ export class LeaderTerm {
           otherWriters.reset();
         },
       },
-      // The id is read for each message, because it is known only once the Deliveries are.
+      // The id is read for each message, because it is known only after the Deliveries are loaded.
       get instance() {
         return { ...instance, cluster: installation.id };
       },

@@ -27,7 +27,7 @@ async function newReporter(signal: AbortSignal = new AbortController().signal) {
   return { reporter, metrics };
 }
 
-test("a warning is one event of its Notification, however often it is said at once", async () => {
+test("a warning creates one event on its Notification, even if it is reported several times at once", async () => {
   const { objects } = cluster();
   const { reporter, metrics } = await newReporter();
   for (let times = 0; times < 3; times += 1) reporter.warn({ notification, uid: "7d3f", code: "Abandoned", message: "given up" });
@@ -102,7 +102,7 @@ describe("a status that cannot be written", () => {
     return ms >= minMs && ms <= 2 * minMs;
   };
 
-  test("is tried again after pauses that grow, though nothing else is reported", async () => {
+  test("is retried with growing delays, even if nothing else is reported", async () => {
     failWrites(2);
     const { reporter } = await newReporter();
     reporter.report(invalid);
@@ -114,7 +114,7 @@ describe("a status that cannot be written", () => {
     await until(() => told() === "MissingField");
   });
 
-  test("gives way to what is reported meanwhile, and leaves no timer", async () => {
+  test("is replaced by a newer report, and leaves no timer", async () => {
     failWrites(1);
     const { reporter } = await newReporter();
     reporter.report(invalid);
@@ -123,7 +123,7 @@ describe("a status that cannot be written", () => {
     await until(() => told() === "Valid" && cluster().clock.nextMs() === Infinity);
   });
 
-  test("is given up with the term, and leaves no timer", async () => {
+  test("is abandoned when the Lease term ends, and leaves no timer", async () => {
     failWrites(1);
     const term = new AbortController();
     const { reporter } = await newReporter(term.signal);

@@ -9,7 +9,10 @@ import { pause } from "../../clock/pause.ts";
 import type { Log } from "../../telemetry/log.ts";
 import type { Metrics } from "../../telemetry/metrics.ts";
 
-/** The backoff range for a failed status write. The API server is usually back soon; a missing permission needs a person. */
+/**
+ * The backoff range for a failed status write. An API server outage is usually short, but a missing permission needs a manual
+ * fix.
+ */
 const statusRetryMinMs = 1_000;
 const statusRetryMaxMs = 300_000;
 /** Each write in flight has a connection. With thousands of them, the request that renews the Lease would time out. */
@@ -24,9 +27,9 @@ export interface ReporterOptions {
   readonly signal: AbortSignal;
 }
 
-/** A Notification's status that is being written, or tried again after a pause. */
+/** A write of a Notification's status that is in flight or waiting for a retry. */
 interface PendingWrite {
-  /** The newest report that came meanwhile. */
+  /** The newest report that arrived in the meantime. */
   next: NotificationReport | null;
   cancelBackoff: () => void;
 }
@@ -46,7 +49,7 @@ export class Reporter {
     this.#options = options;
   }
 
-  /** Returns at once. */
+  /** Queues the report and returns immediately. */
   report(report: NotificationReport): void {
     const key = JSON.stringify(report.notification);
     const pendingWrite = this.#pending.get(key);
@@ -64,12 +67,12 @@ export class Reporter {
     await Promise.all(this.#writes);
   }
 
-  /** Returns at once. */
+  /** Queues a Warning event and returns immediately. */
   warn({ code, message, ...subject }: NotificationWarning): void {
     void this.#enqueue(() => this.#writeEvent({ ...subject, type: "Warning", reason: code, action: "Deliver", note: message }));
   }
 
-  /** Runs a write in its turn. Returns false without writing if the term has ended by then. */
+  /** Queues a write. Returns false without writing if the Lease term has ended before the write starts. */
   #enqueue(write: () => Promise<boolean>): Promise<boolean> {
     this.#lane = (this.#lane + 1) % writesInFlightMax;
     return this.#lanes.run(String(this.#lane), async () => !this.#options.signal.aborted && (await write()));
@@ -122,7 +125,7 @@ export class Reporter {
     if (isNew) this.#options.log.warn({ notification, code, reason: message }, "the Notification cannot deliver");
   }
 
-  /** False if the same event was written a short time ago. */
+  /** Returns false if the same event was written recently. */
   async #writeEvent(event: KubernetesEventInput): Promise<boolean> {
     const { events, metrics, signal } = this.#options;
     const outcome = await events.write(event, signal);

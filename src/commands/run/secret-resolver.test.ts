@@ -7,7 +7,7 @@ import { createSecretResolver } from "./secret-resolver.ts";
 
 const cluster = useSimulatedCluster();
 
-/** The error for each name, with the name left out. */
+/** The error for each name, with the name removed. */
 async function errorsIn(namespace: string, isCredential = false): Promise<readonly string[]> {
   const { client, objects } = cluster();
   write(objects, kinds.namespace, { metadata: { name: namespace } });
@@ -25,14 +25,14 @@ async function errorsIn(namespace: string, isCredential = false): Promise<readon
   return await Promise.all(["absent", "unlabelled", "release", "offered"].map(errorOf));
 }
 
-test("a tenant cannot tell a Secret that it may not use from one that does not exist", async () => {
+test("a tenant cannot distinguish a Secret that it may not use from one that does not exist", async () => {
   const [absent, unlabelled, reserved, offered] = await errorsIn("team-a");
   expect(absent).toContain("does not exist, or is not labeled for use by Signalman");
   expect([unlabelled, reserved]).toEqual([absent, absent]);
   expect(offered).toContain('has no key "url"');
 });
 
-test.each(["fleet-default", "signalman"])("in %s, each fault has its own words", async (namespace) => {
+test.each(["fleet-default", "signalman"])("in %s, each problem has its own message", async (namespace) => {
   expect(new Set(await errorsIn(namespace)).size).toBe(4);
 });
 
@@ -43,7 +43,7 @@ test.each(["fleet-default", "team-a"])("in %s, the error never advises labelling
   expect([absent, reserved]).toEqual([unlabelled, unlabelled]);
 });
 
-test("a Secret out of Signalman's reach is missing too, so that its messages wait for the check that sees the repair", async () => {
+test("a Secret that Signalman may not read counts as missing, so its messages wait until a check finds it fixed", async () => {
   const { client, api } = cluster();
   api.faults.add({ fault: { kind: "status", code: 403, reason: "Forbidden", message: "no" } });
   const policy = { requiresLabel: true, isKubeconfig: async () => false };

@@ -6,11 +6,11 @@ import type { SecretReader } from "../../kubernetes/secret-reader.ts";
 import { type SecretProblem, SecretMissingError, createForbiddenFinding } from "../../secrets/secret-missing-error.ts";
 import { buildSecretLabelArgs } from "../../secrets/secret-policy.ts";
 
-/** The faults that would tell a tenant whether a Secret exists which it may not use, and what that Secret holds. */
+/** The problems that would reveal to a tenant that a Secret exists which it may not use, and what that Secret contains. */
 const revealingProblems: ReadonlySet<SecretProblem> = new Set(["absent", "unlabelled", "reserved"]);
 
 /**
- * Reads Secrets with Signalman's own account, for errors that the author of a Notification reads. That author needs no right to
+ * Reads Secrets with Signalman's own account. The errors are shown to the author of a Notification, who may have no permission to
  * read Secrets. So in a tenant's namespace, a Secret that may not be used has the same error as one that does not exist.
  */
 export function createSecretResolver(

@@ -20,13 +20,13 @@ import { checkinAnnotation, getLeaseName } from "../../kubernetes/lease-object.t
 export interface Signalman {
   /** "http://127.0.0.1:9090": /metrics, /healthz, /readyz. */
   readonly opsUrl: string;
-  /** Where GitHub's webhooks go; "" without the App's endpoint. */
+  /** The URL that receives GitHub's webhooks; "" if that endpoint is disabled. */
   readonly appUrl: string;
-  /** Stops taking work, finishes or abandons requests in flight, stores the streams and releases the Lease. Never rejects. */
+  /** Stops accepting work, finishes or abandons requests in flight, stores the streams and releases the Lease. Never rejects. */
   stop(): Promise<void>;
 }
 
-/** Starts the product: the watcher and GitHub's endpoint, as the settings say. Rejects if it cannot start at all. */
+/** Starts the watcher and the GitHub webhook endpoint, if the settings enable them. Rejects if it cannot start at all. */
 export async function startSignalman(settings: Settings, log: Log): Promise<Signalman> {
   const clock = systemClock;
   const abort = new AbortController();
@@ -77,7 +77,7 @@ export async function startSignalman(settings: Settings, log: Log): Promise<Sign
         metrics.count("signalman_lease_transitions_total", {});
         term = new LeaderTerm({ ...options, lease: `${location.namespace}/${location.name}` }, held);
         held.addEventListener("abort", () => {
-          // A standby need not remember what the holder knew.
+          // Release the term's state, which a standby does not need.
           term = null;
           if (!isStopping) log.warn("lost the lease; this replica stops sending");
         });
@@ -113,12 +113,14 @@ async function connectKubernetes({ kubeconfig, kubeContext }: Settings, clock: C
   return new KubernetesClient({ credentials: await loadCredentials(kubeconfig, clock, kubeContext), clock });
 }
 
-/** A restarted container can reuse the Pod's identity, because the previous one has exited. Outside a Pod that is unknown. */
+/**
+ * A restarted container can reuse the Pod's identity, because the previous one has exited. Outside a Pod that is not guaranteed.
+ */
 function createHolderIdentity({ podUid }: Settings): string {
   return `${hostname()}-${podUid || randomUUID()}`;
 }
 
-/** A standby is ready once it knows the Lease holder. It needs no caches until it takes the Lease. */
+/** A standby is ready once it has read the Lease. It needs no caches until it acquires the Lease. */
 function trackLeaseHealth(
   lease: Lease,
   { clock, health, metrics, instance: { shard } }: Omit<LeaderTermOptions, "lease">,

@@ -8,7 +8,7 @@ import { KubernetesError } from "../../kubernetes/kubernetes-error.ts";
 import type { KubernetesHistoryStore } from "../../kubernetes/rollout-history-store.ts";
 import type { Log } from "../../telemetry/log.ts";
 
-/** How often the streams are compared with the last sweep. That costs no request. */
+/** How often the streams are compared with the last sweep. The comparison needs no request. */
 const checkEveryMs = 30_000;
 const sweepEveryMs = 3_600_000;
 
@@ -19,7 +19,7 @@ interface SweepOptions {
   readonly log: Pick<Log, "warn">;
 }
 
-/** Sweeps the histories each hour, and soon after the set of those that are kept has changed. Never rejects. */
+/** Deletes unused histories every hour, and soon after the set of histories in use has changed. Never rejects. */
 export async function sweepHistories({ store, state, clock, log }: SweepOptions, signal: AbortSignal): Promise<void> {
   let lastSweep = { text: "", dueMs: 0 };
   for (;;) {
@@ -38,7 +38,8 @@ export async function sweepHistories({ store, state, clock, log }: SweepOptions,
         signal,
       );
     } catch (error) {
-      // Without the CRD or the right, there is nothing to sweep. A Notification that wants a history says what is missing.
+      // Without the CRD or the permission, there is nothing to sweep. A Notification that needs a history reports what is
+      // missing.
       if (signal.aborted || (error instanceof KubernetesError && (error.status === 403 || error.status === 404))) continue;
       log.warn({ error }, "rollout history cleanup failed; retrying");
       lastSweep.dueMs = 0;
@@ -50,7 +51,7 @@ function getHistoryKey({ namespace, name }: { namespace: string; name: string })
   return `${namespace}/${name}`;
 }
 
-/** The histories that are kept, and whether each has a grant; undefined while its stream has no rule. */
+/** The histories to keep, and whether each has a grant; undefined while its stream has no rule. */
 export function listKeptHistories({ delivery }: SweepOptions["state"]): ReadonlyMap<string, boolean | undefined> {
   const addresses = [...delivery.streams.values()].filter(keepsHistory).map(({ identity, rule }) => {
     const name = toHistoryName({ gitRepo: identity.gitRepoName, target: identity.target });
@@ -62,9 +63,9 @@ export function listKeptHistories({ delivery }: SweepOptions["state"]): Readonly
   return new Map(addresses);
 }
 
-/** The histories of all clusters together, of the GitRepos that have one for each stage of their clusters now. */
+/** The all-clusters histories of the GitRepos that now have a separate history for each cluster stage. */
 function listContinuedHistories({ delivery }: SweepOptions["state"]): ReadonlySet<string> {
-  // A stream has no rule until its GitRepo is judged, and its past must not be deleted meanwhile.
+  // A stream has no rule until its GitRepo is evaluated, and its earlier history must not be deleted in the meantime.
   const mayBelongToStage = ({ identity, rule }: StreamState) =>
     identity.target !== "" && (rule === null || rule.targets.configured !== undefined);
   const streams = [...delivery.streams.values()].filter((it) => keepsHistory(it) && mayBelongToStage(it));
@@ -75,7 +76,7 @@ function listContinuedHistories({ delivery }: SweepOptions["state"]): ReadonlySe
   );
 }
 
-/** Another shard goes on with a stream that has moved. */
+/** A stream that has moved keeps its history, because another shard continues it. */
 function keepsHistory({ destinationType, orphanedFor, queue }: StreamState): boolean {
   const isEnding = (orphanedFor === "removed" || orphanedFor === "vacant") && queue.length > 0;
   return (

@@ -32,13 +32,13 @@ async function tried(command: typeof sendCommand, ...flags: string[]) {
 const sent = () => tried(sendCommand, "--allow-egress=127.0.0.0/8");
 const opened = { kind: "status", status: 201, body: '{"number": 7}' } as const;
 
-test("render shows the first request and the follow-ups, with a placeholder for the answer", async () => {
+test("render shows the first request and the follow-ups, with a placeholder for the response", async () => {
   expect((await tried(renderCommand)).lines).toBe(
     "### · POST /issues · ###, follow-up · PATCH /issues/remembered-number · ###, follow-up · POST /issues/remembered-number/comments",
   );
 });
 
-test("send opens an issue for a recovery, and closes it with the number from the answer", async () => {
+test("send opens an issue for a recovery, and closes it with the number from the response", async () => {
   receiver.behaveNext(opened);
   expect(await sent()).toMatchObject({
     exitCode: 0,
@@ -52,7 +52,7 @@ test("send opens an issue for a recovery, and closes it with the number from the
   ]);
 });
 
-test("send fails if the answer lacks a value", async () => {
+test("send fails if a value is missing from the response", async () => {
   const { exitCode, stderr } = await sent();
   expect([exitCode, receiver.requests.length]).toEqual([1, 1]);
   expect(stderr).toContain("webhook.remember.number (answer.number) is missing, because the response has no body");

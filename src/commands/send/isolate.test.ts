@@ -3,7 +3,7 @@ import { checkSource, getValidNotification } from "../check/check-source.ts";
 import { buildSampleTestMessages } from "../render/sample-test-messages.ts";
 import { isolateTestMessage } from "./isolate.ts";
 
-test("a trial deployment has its own environment, because GitHub shows the newest deployment as active", () => {
+test("a test deployment has its own environment, because GitHub shows the newest deployment as active", () => {
   const text = `apiVersion: signalman.dev/v1alpha1
 kind: Notification
 metadata: { name: deployments, namespace: fleet-default }

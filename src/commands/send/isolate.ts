@@ -6,13 +6,13 @@ import { explainSkip, type TestMessage } from "../render/test-message.ts";
 import { hostKinds, isWebhook } from "../../core/destination/kinds.ts";
 
 /**
- * Makes a trial safe to send while `run` is running. It gets its own stream, alert key and environment, `sequence` 0 and a new id,
- * so that neither GitHub nor a receiver confuses it with a message from `run`.
+ * Makes a test message safe to send while `run` is running. It gets its own stream, alert key and environment, `sequence` 0 and a
+ * new id, so that neither GitHub nor a receiver confuses it with a message from `run`.
  */
 export function isolateTestMessage(test: TestMessage, now: number): TestMessage {
   const id = `msg_${randomBytes(20).toString("base64url")}`;
   return {
-    // The filter is asked before the names change, because it is written for the real ones.
+    // The filter is evaluated before the names change, because it is written for the real ones.
     skipReason: explainSkip(test),
     rule: { ...isolateEnvironment(test.rule), when: null },
     message: { ...isolateAlertKey(test), id, sequence: 0, createdMs: now, isTest: true },

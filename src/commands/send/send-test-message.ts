@@ -13,7 +13,7 @@ import { applyTestStep, type RenderTestOptions, renderTestStep, renderTestMessag
 import type { TestMessage } from "../render/test-message.ts";
 import { runTestSteps } from "../render/test-steps.ts";
 
-/** A request that was sent, and the status of its answer; null if none came. */
+/** A request that was sent, and the status of its response; null if there was none. */
 export interface SentRequest {
   readonly request: ShownRequest;
   readonly status: number | null;
@@ -29,8 +29,8 @@ export interface SendTestResult {
 const historySkipReason = 'test messages are not recorded in the history; use "signalman render" to preview the entry';
 
 /**
- * Sends a trial once. It is rendered first, and not sent if that fails. Webhooks are shown as rendered, because the renderer
- * never sees secrets. GitHub writes are shown as sent, because they depend on what GitHub already has.
+ * Sends a test message once. It is rendered first, and not sent if that fails. Webhooks are shown as rendered, because the
+ * renderer never sees secrets. GitHub writes are shown as sent, because they depend on what GitHub already has.
  */
 export async function sendTestMessage(
   test: TestMessage,
@@ -43,7 +43,7 @@ export async function sendTestMessage(
   const rendered: ShownRequest[] = [];
   const { connections, signal } = options;
   let secretFailure: SendOutcome | undefined;
-  // The cluster is asked for Secrets only if the destination needs them.
+  // Secrets are read from the cluster only if the destination needs them.
   const io = createDestinationIoFactory({
     hostOf: await connections.hosts(signal),
     http: await connections.http(),
@@ -70,7 +70,7 @@ export async function sendTestMessage(
     requests.push({ request: { method, url, headers: maskRequestHeaders(headers), body }, status });
   };
   const outcome = await runTestSteps(test, async (step) => {
-    // A follow-up is rendered again, with the values that the receiver has really given.
+    // A follow-up is rendered again, with the values that the receiver actually returned.
     await renderTestStep(step, options, rendered);
     return await applyTestStep(step, { ...io, http }, options);
   });

@@ -24,7 +24,7 @@ interface Written {
   readonly command?: typeof sendCommand;
 }
 
-/** Tries a pager with AppFailed, unless the arguments say otherwise. */
+/** Tests a pager with AppFailed, unless the arguments select something else. */
 function tried({ webhook, when, spec, command = sendCommand }: Written, ...flags: string[]) {
   const destinations = [{ name: "d", when, webhook: { preset: "pagerduty", url: stage.receiverUrl, ...webhook } }];
   const object = {
@@ -39,7 +39,7 @@ function tried({ webhook, when, spec, command = sendCommand }: Written, ...flags
 
 const keys = () => stage.receiver.requests.map(({ body }) => (JSON.parse(body) as { dedup_key: string }).dedup_key);
 
-describe("a refusal", () => {
+describe("a rejected message", () => {
   test.each([
     ['{"code":40009,"http":400,"error":"invalid request: topic invalid"}', " (invalid request: topic invalid)"],
     ['"invalid label set"\n', " (invalid label set)"],
@@ -78,8 +78,8 @@ describe("a refusal", () => {
   });
 });
 
-describe("a trial", () => {
-  test.each(presetNames)("says in %s that it is one", async (preset) => {
+describe("a test message", () => {
+  test.each(presetNames)("is marked as a test in %s", async (preset) => {
     stage.receiver.behave({
       kind: "status",
       status: 200,
@@ -110,7 +110,7 @@ describe("a team's filter", () => {
   const pay = ["--app=pay", "--app-namespace=payments", "--app-label=team=pay, tier=1", "--stage=prod"];
   const targets = ["dev", "prod"].map((name) => ({ name, match: { clusterName: name } }));
 
-  test("that stops everything is said plainly", async () => {
+  test("that filters out everything is reported", async () => {
     expect((await tried({ when })).stderr).toMatchInlineSnapshot(`
       "signalman send: Notification fleet-default/n, destination "d" sends nothing: "when" is false for app.name "web", app.namespace "shop", app.labels {"team":"shop"}, stage ""
       signalman send: nothing was sent, because "when" filters out every message. The receiver was not tested. Change the sample with --app, --app-namespace, --app-label and --stage, or use --gitrepo.
@@ -120,7 +120,7 @@ describe("a team's filter", () => {
     expect((await tried({ when: 'stage == "prod"', spec: { targets } })).stderr).not.toContain("nothing was sent");
   });
 
-  test("is tried with the app that the user names, in one stage", async () => {
+  test("is tested with the app that the user names, in one stage", async () => {
     await tried({ when }, ...pay);
     await tried({ when, spec: { targets } }, ...pay);
     expect(keys()).toEqual(["fleet/fleet-default/shop//shop-pay_trial", "fleet/fleet-default/shop/prod/shop-pay_trial"]);
@@ -132,11 +132,11 @@ describe("a team's filter", () => {
     [["--event=GitRepoReady", "--app=pay"], "GitRepoReady is not an app event"],
     [["--gitrepo=fleet-default/shop", "--app-namespace=a"], "real namespace and labels are used"],
     [["--app-label=team:pay"], "must have the format KEY=VALUE"],
-  ])("is not tried with %j", async (flags, words) => {
+  ])("is not tested with %j", async (flags, words) => {
     expect(await tried({}, ...flags)).toMatchObject({ exitCode: 2, stderr: expect.stringContaining(words) as unknown });
   });
 
-  test("is tried with a real app, whose stage only its sibling proves", async () => {
+  test("is tested with a real app, whose stage only its sibling confirms", async () => {
     await addGitRepos({ "shop-test": "dev", "shop-prod": "prod" });
     const own = { when: 'app.name == "pay" && app.namespace == "shop-test" && stage == "test"' };
     const live = (...flags: string[]) => tried(own, "--gitrepo=fleet-default/shop-test", ...flags);
@@ -147,7 +147,7 @@ describe("a team's filter", () => {
     expect(keys()).toEqual(["fleet/fleet-default/shop-test//shop-test-a-pay_trial"]);
   });
 
-  test("is tried with the targets that a Notification in the cluster has", async () => {
+  test("is tested with the targets of a Notification in the cluster", async () => {
     await addGitRepos({ shop: "prod" });
     stage.objects.create(kinds.notification, { metadata: { name: "deployments" }, spec: { targets } }, at);
     await tried({ when: 'stage == "prod"', spec: { targetsFrom: "deployments" } }, "--gitrepo=fleet-default/shop", "--app=pay");

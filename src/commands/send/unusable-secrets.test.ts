@@ -10,7 +10,7 @@ const start = useDoctorStage();
 const file = `{ apiVersion: signalman.dev/v1alpha1, kind: Notification, metadata: { name: chat }, spec: { destinations: [
   { name: chat, webhook: { urlSecretRef: { name: chat, key: url } } }] } }`;
 
-/** Sends a trial that arrives, and returns what `sendCommand` says after that. */
+/** Sends a test message that is delivered, and returns what `sendCommand` prints after that. */
 async function afterDelivery(stage: DoctorStage, namespace: string, { isLabelled = true, output = "text" } = {}) {
   const receiver = await startWebhookReceiver(createReceiverWorld({ now: () => 0 }));
   onTestFinished(() => receiver.close());
@@ -41,7 +41,7 @@ test("a Secret in a namespace that the install may not read is a warning, with t
   expect(JSON.parse(stdout)).toMatchObject({ outcome: "delivered", warnings: [expect.stringContaining("secrets.namespaces")] });
 });
 
-test("a Secret without the label is a warning only if the install asks for the label", async () => {
+test("a Secret without the label is a warning only if the install requires the label", async () => {
   const stage = await start();
   await stage.install();
   expect((await afterDelivery(stage, "fleet-default", { isLabelled: false })).said).toContain("kubectl label secret chat");
@@ -58,7 +58,7 @@ test("a GitRepo's credentials get no command that labels them", async () => {
   expect(said).not.toContain("kubectl");
 });
 
-test("an install that a tenant could have made up gets no command", async () => {
+test("an install that a tenant could have faked gets no command", async () => {
   const stage = await start();
   await stage.install();
   const metadata = { namespace: "billing", name: "signalman", labels: { "app.kubernetes.io/name": "signalman" } };
@@ -68,7 +68,7 @@ test("an install that a tenant could have made up gets no command", async () => 
   expect(said).not.toContain("helm");
 });
 
-test("a user who may not see the install is told that it was not checked", async () => {
+test("a user who may not read the install gets a note that it was not checked", async () => {
   const stage = await start();
   await stage.install();
   stage.forbid(["deployments"]);

@@ -10,8 +10,8 @@ import { RemedyBuilder } from "../doctor/remedies.ts";
 import { findSecretProblems } from "../doctor/secret-findings.ts";
 
 /**
- * Returns a function that says why the installed Signalman could not use a rule's Secrets. `send` reads them with the user's
- * rights, and without the install's policy. There is nothing to say before the install. The function never rejects.
+ * Returns a function that reports why the installed Signalman could not use a rule's Secrets. `send` reads them with the user's
+ * permissions, and without the install's policy. There are no findings before the install. The function never rejects.
  */
 export function createSecretChecker(call: CommandContext): (rule: Rule) => Promise<readonly DoctorFinding[]> {
   let context: ReturnType<typeof readCheckContext> | undefined;

@@ -14,8 +14,8 @@ const appFileSchema = z.object({
 });
 
 /**
- * The webhook's address without a public URL. GitHub lists deliveries only for a webhook that is on, and Signalman reads that list
- * (hosts/github/missed-hooks.ts). Nobody can own a name below .invalid (RFC 2606), so nobody else gets the payloads.
+ * The webhook's address if there is no public URL. GitHub lists deliveries only for an active webhook, and Signalman reads that
+ * list (hosts/github/missed-hooks.ts). Nobody can own a name below .invalid (RFC 2606), so nobody else gets the payloads.
  */
 const placeholderUrl = "https://signalman.invalid";
 

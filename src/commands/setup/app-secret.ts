@@ -6,7 +6,7 @@ import { probeList } from "../../kubernetes/list-each.ts";
 import { toResourcePath } from "../../kubernetes/resource-path.ts";
 import { resources } from "../../kubernetes/resources.ts";
 
-/** The Secret that deploy/signalman.yaml reads; its keys are variables of `run`. */
+/** The Secret that deploy/signalman.yaml reads. Its keys are environment variables of `run`. */
 export const appSecretName = "signalman-github-app";
 
 /** The Secret with an App's keys, which is created once and never overwritten: another App's keys may be in use. */
@@ -15,7 +15,7 @@ export class AppSecret {
   readonly namespace: string;
   /** `signalman/signalman-github-app` */
   readonly name: string;
-  /** True once a try had no clear outcome. A conflict then means that this try succeeded. */
+  /** True once a request has had an unknown outcome. A later conflict then means that this request succeeded. */
   #mayBeStored = false;
 
   constructor(client: KubernetesClient, namespace: string) {
@@ -42,7 +42,10 @@ export class AppSecret {
     }
   }
 
-  /** False if the user may not create it, or if the cluster has no Fleet: the kubeconfig then probably names the wrong cluster. */
+  /**
+   * Returns false if the user may not create it, or if the cluster has no Fleet: the kubeconfig then probably names the wrong
+   * cluster.
+   */
   async #createNamespace(signal: AbortSignal): Promise<boolean> {
     const namespace = { apiVersion: "v1", kind: "Namespace", metadata: { name: this.namespace } };
     try {
@@ -85,7 +88,7 @@ export class AppSecret {
     await this.#client.create(toResourcePath(resources.secrets, { namespace }), secret, options);
   }
 
-  /** The message for an error that concerns the Secret; "" for other errors. */
+  /** The message for an error about the Secret; "" for other errors. */
   #explainError(error: unknown): string {
     const { namespace } = this;
     const status = error instanceof KubernetesError ? error.status : 0;

@@ -8,7 +8,7 @@ const entities: Readonly<Record<string, string>> = {
   "=": "&#x3D;",
 };
 
-/** Text for HTML and XML, in elements and quoted attributes; the same set as Handlebars' own. */
+/** Escapes text for HTML and XML elements and quoted attributes. Escapes the same characters as Handlebars. */
 export function escapeHtml(text: string): string {
   return text.replaceAll(/[&<>"'`=]/g, (character) => entities[character] ?? character);
 }

@@ -6,7 +6,7 @@ export interface SetupPage {
   readonly title: string;
   /** HTML. */
   readonly body: string;
-  /** Set if the browser is to load the page again by itself. */
+  /** Set if the browser should reload the page automatically. */
   readonly reloads?: true;
 }
 
@@ -34,18 +34,18 @@ export function buildDonePage({ name, installUrl }: { readonly name: string; rea
   };
 }
 
-/** `text` is what went wrong, in one sentence or two. */
+/** `text` describes the error in one or two sentences. */
 export function buildErrorPage(status: number, text: string): SetupPage {
   return { status, title: "Setup failed", body: `<p>${escapeHtml(text)}</p>` };
 }
 
-/** The page after an error that may pass. */
+/** The page for a transient error. */
 export function buildRetryPage(problem: string): SetupPage {
   const body = `<p>${escapeHtml(problem)}</p><p>Keep this page open. It retries every few seconds.</p>`;
   return { status: 503, title: "Setup is not complete yet", body, reloads: true };
 }
 
-/** A reload may come while the last try still runs. If that try fails, only this page is left to ask again. */
+/** A reload may arrive while the previous attempt is still running. If that attempt fails, this page must trigger the retry. */
 export const busyPage: SetupPage = {
   ...buildErrorPage(409, "A registration is already being processed. See the terminal for the result."),
   reloads: true,

@@ -12,7 +12,7 @@ test.each([
   expect(proposeAppName({ organization, name })).toMatch(expected);
 });
 
-test("names that are cut at the same place still differ", () => {
+test("names that are truncated to the same prefix still differ", () => {
   const organization = "a".repeat(39);
   expect(proposeAppName({ organization, name: "prod" })).not.toBe(proposeAppName({ organization, name: "test" }));
 });

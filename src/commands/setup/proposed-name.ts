@@ -3,8 +3,8 @@ import { appNameMax } from "../../settings/setting-values.ts";
 import type { Settings } from "../../settings/settings.ts";
 
 /**
- * A name for the App that can be free. GitHub refuses the name of any other App or account, and github.com has an account
- * "signalman". A name that lacks the organization, or has to be cut, could be somebody else's too, so it gets a random end.
+ * An App name that is likely to be available. GitHub rejects the name of any other App or account, and github.com has an account
+ * "signalman". A name without the organization, or a truncated name, could also be taken, so it gets a random suffix.
  */
 export function proposeAppName({ organization, name }: Pick<Settings, "organization" | "name">): string {
   const fullName = ["Signalman", organization, name].filter((it) => it !== "").join(" ");

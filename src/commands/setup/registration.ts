@@ -10,7 +10,7 @@ export interface RegistrationResult {
 
 interface Signals {
   readonly cancelled: AbortSignal;
-  /** Ends only the wait for the code. */
+  /** Aborts only the wait for the code. */
   readonly expired: AbortSignal;
 }
 
@@ -21,9 +21,9 @@ export interface RegistrationOptions {
   readonly buildManifest: (redirectUrl: string) => Readonly<Record<string, unknown>>;
   /** Called with the URL of the start page, once the server listens. */
   readonly onReady: (url: string) => void;
-  /** Called with GitHub's code, and after "again" once more for each reload. The returned page is shown. */
+  /** Called with GitHub's code. After the outcome "again", it is called again on each reload. The returned page is shown. */
   readonly complete: (code: string) => Promise<RegistrationResult>;
-  /** Called if the user cancels while `complete` runs. It still runs to its end. */
+  /** Called if the user cancels while `complete` runs. `complete` is not interrupted. */
   readonly onLateCancel: () => void;
 }
 

@@ -13,9 +13,9 @@ import {
 
 useSetupStage();
 
-test("Ctrl-C while GitHub hands over the App comes too late: it exists, and its keys are stored", async () => {
+test("Ctrl-C while GitHub returns the App is too late: the App exists, and its keys are stored", async () => {
   const { terminal, exitCode, stop } = startSetup("--organization=acme");
-  // GitHub has answered at this moment, and the command has not read the answer yet.
+  // At this point GitHub has responded, but the command has not read the response yet.
   github.world.onRequest(({ path }) => path.endsWith("/conversions") && stop.abort());
   const done = followManifest(await terminal.page);
   expect(await exitCode).toBe(0);
@@ -33,12 +33,12 @@ test("Ctrl-C while GitHub hands over the App comes too late: it exists, and its 
   `);
 });
 
-describe("after an error that may pass", () => {
+describe("after a transient error", () => {
   const secret = { namespace: "signalman", name: "signalman-github-app" };
   const failGitHub = (times: number) =>
     github.world.fault({ kind: "serverError", status: 502, times, match: { method: "POST", path: /conversions$/ } });
 
-  test("of GitHub, the page reloads itself, and the keys are stored", async () => {
+  test("from GitHub, the page reloads itself, and the keys are stored", async () => {
     failGitHub(2);
     const { terminal, exitCode } = startSetup();
     const back = await wayBack(await terminal.page);
@@ -51,7 +51,7 @@ describe("after an error that may pass", () => {
     expect(terminal.text.match(/GitHub 502.*Nothing is lost yet/g)).toHaveLength(1);
   });
 
-  test("of the cluster, the keys are kept, and GitHub is not asked again", async () => {
+  test("from the cluster, the keys are kept, and GitHub is not called again", async () => {
     const { terminal, exitCode } = startSetup();
     const back = await wayBack(await terminal.page);
     kubernetes.refuse();
@@ -77,7 +77,7 @@ describe("after an error that may pass", () => {
   });
 });
 
-test("keys that cannot be stored are kept nowhere, and it says what to do", async () => {
+test("keys that cannot be stored are not saved elsewhere, and the error explains what to do", async () => {
   const { terminal, exitCode } = startSetup("--organization=acme");
   const page = await terminal.page;
   objects.create(kinds.secret, { metadata: { name: "signalman-github-app" }, data: {} }, { nowMs: 0, namespace: "signalman" });

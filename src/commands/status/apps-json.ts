@@ -59,7 +59,7 @@ function toMissingJson({ from, to, changes, versions, isComplete }: StageGap): o
   return { from: from.name, to: to.name, changes: changes.map(toChangeJson), versions: differing, isComplete };
 }
 
-/** What Fleet shows now, beside the history. */
+/** Fleet's current status, in addition to the history. */
 export function toLiveStatusJson({ present, problem, offlineClusters }: HistoryStage): object {
   const silentClusters = offlineClusters?.map(({ name, lastSeenMs }) => ({ name, lastSeenTime: toJsonTime(lastSeenMs) }));
   return { present: present ?? null, ...(problem && { trouble: problem }), ...(silentClusters && { silentClusters }) };

@@ -24,7 +24,7 @@ import { findWhatRuns } from "../../core/history/queries/what-runs.ts";
 import { getGateStateName, stageStateNames } from "../../core/history/queries/state-names.ts";
 import { formatFewClusters } from "../../core/history/queries/stage-names.ts";
 
-/** The table of apps and stages. Only `showsMissing` makes it unpack any rollouts, so it stays quick for many apps. */
+/** The table of apps and stages. It decompresses rollouts only with `showsMissing`, so it stays fast for many apps. */
 export function buildAppsOutput(
   apps: StatusApps,
   { showsMissing }: { readonly showsMissing: boolean },
@@ -53,7 +53,7 @@ export function buildAppsOutput(
   };
 }
 
-/** This stands above the table, whose rows may all be green. */
+/** Printed above the table, whose rows may all be healthy. */
 function formatBlock(
   { gitRepo, apps, sinceMs, cause, advice, waiting, waitingCount }: BlockedGitRepo,
   { now, width }: TerminalView,
@@ -68,7 +68,7 @@ function formatBlock(
   return `${formatLine(`Blocked${since}: Fleet cannot apply commits for ${gitRepo}${because}`, width)}${notes.map((it) => formatIndented(it, width)).join("")}\n`;
 }
 
-/** All bundles of a GitRepo share its trouble. Only the first of their rows tells it. */
+/** All bundles of a GitRepo share its problem. Only the first of their rows shows it. */
 function dropRepeatedProblem(stage: HistoryStage, reported: Set<string>): HistoryStage {
   const { history, problem } = stage;
   const key = `${getSourceKey(history)} ${problem}`;
@@ -78,7 +78,7 @@ function dropRepeatedProblem(stage: HistoryStage, reported: Set<string>): Histor
   return stage;
 }
 
-/** Among the many apps of a GitRepo, only those are listed that are known to lack something. */
+/** Among the many apps of a GitRepo, only those that are known to be behind are listed. */
 function formatAppMissingChanges(app: HistoryApp, { isOnlyApp }: { readonly isOnlyApp: boolean }, view: TerminalView): string {
   const isOneOfMany = !isOnlyApp && app.stages.some((it) => it.history.parent !== undefined);
   const listed = listStageGaps(app).filter(({ changes, versions = [] }) => !isOneOfMany || changes.length + versions.length > 0);
@@ -102,7 +102,7 @@ export function buildClusterOutput(
 }
 
 /**
- * Returns the columns that say which stage a row is about. Only apps that would read the same say where they are from.
+ * Returns a function that gives the cells which identify a row's stage. Only apps that would look the same show their origin.
  * Among apps with stages, an app without one shows its few clusters, as on the board.
  */
 export function createStageCellsGetter(
@@ -124,7 +124,7 @@ function buildRow(app: HistoryApp, stage: HistoryStage, view: TerminalView): Req
   const { history, present } = stage;
   const { current, knownSinceMs } = history;
   const { runs, pending } = findWhatRuns(app.name, stage);
-  // The title stands beside the state, so it must be that of the same commit.
+  // The title is shown next to the state, so it must be that of the same commit.
   const titleCommit = pending === undefined ? runs : current;
   const sinceMs = runs === current ? undefined : runs?.sinceMs;
   return {
@@ -150,7 +150,7 @@ function buildRow(app: HistoryApp, stage: HistoryStage, view: TerminalView): Req
 /** The state is that of Fleet's commit, and must not be read as that of an older one that still runs. */
 function formatState({ state, history }: HistoryStage, running: string | undefined): string {
   const { current, parent } = history;
-  // The commits that have come since a bundle's last change are those of its neighbours.
+  // The commits since a bundle's last change only changed other bundles.
   const [lastRollout] = parent === undefined || current.state === "deployed" ? [] : history.rollouts;
   const { commit } = lastRollout !== undefined && lastRollout.deployedMs === undefined ? lastRollout : current;
   const name = stageStateNames[state];
@@ -158,7 +158,7 @@ function formatState({ state, history }: HistoryStage, running: string | undefin
   return state === "removed" || commit === running || isOnlyDegraded(history) ? name : `${name} ${shortenSha(commit)}`;
 }
 
-/** The commits that have come since a bundle fell ill are those of its neighbours. */
+/** The commits since a bundle became degraded only changed other bundles. */
 function isOnlyDegraded({ current, parent }: RolloutHistory): boolean {
   return current.state === "degraded" && parent !== undefined;
 }

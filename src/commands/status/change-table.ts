@@ -31,7 +31,7 @@ interface LocatedChange {
   readonly otherApps: number;
 }
 
-/** Where a pull request or a commit is. If several may be meant, each gets its own table. */
+/** Where a pull request or a commit is deployed. If several match, each gets its own table. */
 export function buildChangeOutput({ shown, gitRepoApps }: StatusApps, changeRef: ChangeQuery, view: TerminalView): CommandOutput {
   const histories = [...new Set([...gitRepoApps, ...shown].flatMap(({ stages }) => stages.map((it) => it.history)))];
   const [getShownApps, getGitRepoApps] = [createChangeAppFinder(shown), createChangeAppFinder(gitRepoApps)];
@@ -52,11 +52,11 @@ export function buildChangeOutput({ shown, gitRepoApps }: StatusApps, changeRef:
   };
 }
 
-/** In a monorepo every app runs the newest commit, so those that the change left alone are only counted. */
+/** In a monorepo every app runs the newest commit, so the apps that the change did not affect are only counted. */
 function locateChange(change: HistoryChange, { shown, gitRepoApps }: StatusApps): LocatedChange {
   const includesChange = (history: RolloutHistory) => getChangePresence(history, change) !== null;
   const changed = shown.filter(({ stages }) => stages.some((it) => includesChange(it.history)));
-  // Only the GitRepo knows of a commit that Fleet could not apply, and of what came before its bundles had histories.
+  // Only the GitRepo's history has commits that Fleet could not apply, and those from before its bundles had histories.
   const isOnlyInGitRepoHistory = ({ stages }: HistoryApp) =>
     stages.some(({ history }) => listBundleHistories(history).length > 0 && includesChange(history)) &&
     !stages.some((it) => listBundleHistories(it.history).some(includesChange));
@@ -69,7 +69,7 @@ function locateChange(change: HistoryChange, { shown, gitRepoApps }: StatusApps)
   return { change, locations, otherApps: others.length };
 }
 
-/** The states that say the least about a change of several bundles come last. */
+/** The least informative states for a change of several bundles come last. States that are not listed come first. */
 const lowPriorityStates: readonly PresenceState[] = ["deploying", "notYet", "unknown", "superseded", "ran", "runs", "unchanged"];
 
 /** One entry for each GitRepo and target. If the change is in several of its bundles, it has the state of the worst. */

@@ -20,7 +20,7 @@ test("VERSION is a column although all rows agree, and an error of several stage
   `);
 });
 
-test("the title beside a failure is that of the failed commit, and a version that it left alone is not named as failed", () => {
+test("the title next to a failure is that of the failed commit, and an unchanged version is not shown as failed", () => {
   const answer = askHistory("status", [sampleFailedChange({ version: "2.4.1" })], { view });
   expect(columnsOf(answer, "VERSION", "TITLE")).toEqual(["2.4.1 | Rename the labels"]);
   expect(answer.text()).toContain("  change: Rename the labels\n");
@@ -32,7 +32,7 @@ test("a version that runs on some clusters only is not given as that of all", ()
   );
 });
 
-test("Fleet's present count says that it counts ready clusters", () => {
+test("Fleet's current count is labelled as ready clusters", () => {
   const counts = new Map([["fleet-default/shop", { ready: 1, total: 3, isReadyOn: new Map() }]]);
   const asked = { view, present: { counts, stoppedWriters: [] } };
   expect(columnsOf(askHistory("status", [sampleHistory()], asked), "READY")).toEqual(["1/3"]);

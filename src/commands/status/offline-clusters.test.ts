@@ -21,12 +21,12 @@ async function terminal(minutesAgo: Readonly<Record<string, number>>, { interval
   return started;
 }
 
-test("a stage whose clusters are all silent is not shown as deployed", async () => {
+test("a stage whose clusters are all offline is not shown as deployed", async () => {
   const { shown } = await terminal({ c1: 600, c2: 600, c3: 601 });
   expect(await shown(statusCommand)).toMatch(/offline +0\/3.*\n +offline since 12:30 UTC on 02 Nov: c1, c2, c3$/);
 });
 
-test("one silent cluster is named, and does not count as ready. One that is joining is not silent", async () => {
+test("one offline cluster is named, and does not count as ready. One that is joining is not offline", async () => {
   const { shown, run } = await terminal({ c1: 50, c2: 44, c3: Infinity });
   expect(await shown(statusCommand)).toMatch(/deployed +2\/3.*\n +offline since 21:40 UTC on 02 Nov: c1$/);
   expect(await shown(statusCommand, "--cluster=c1")).toMatch(/offline +0\/1/);
@@ -36,7 +36,7 @@ test("one silent cluster is named, and does not count as ready. One that is join
   });
 });
 
-test("a cluster whose redeployed agent never started is silent from the redeploy", async () => {
+test("a cluster whose redeployed agent never started is offline since the redeploy", async () => {
   const { shown, objects } = await terminal({ c1: 0, c2: 0, c3: 0 }, { intervalMs: 60_000 });
   const place = { namespace: "fleet-default", name: "c1" };
   const conditions = [{ type: "Imported", status: "True", lastUpdateTime: new Date(stagedNowMs - 360_000).toISOString() }];

@@ -22,7 +22,7 @@ describe("whether run is running", () => {
     return started;
   }
 
-  test("every answer begins with the time when it was last seen", async () => {
+  test("all output begins with the time when it was last seen", async () => {
     const { shown, run } = await terminal([written("shop", "signalman")], { signalman: 480 });
     const top = /^Signalman was last seen at 2026-11-02 22:22:00 UTC, 8 min ago\. The data below is from that\s+time/;
     expect(await shown(statusCommand)).toMatch(top);
@@ -50,7 +50,7 @@ describe("whether run is running", () => {
     expect(await shown(statusCommand)).toMatch(top);
   });
 
-  test("a reader who may not get the Lease is told so, and still gets the answer", async () => {
+  test("a user who may not get the Lease gets a note, and still gets the output", async () => {
     const { run, api } = await terminal([written("shop", "signalman")], { signalman: 1 });
     api.faults.add({ fault: forbidden, when: (it) => it.kind?.plural === "leases" });
     expect(await run(statusCommand)).toEqual({
@@ -65,21 +65,24 @@ test.each([
   ["25 s after its webhook", 25, sampleCommit(3), false],
   ["three minutes after its webhook", 180, sampleCommit(3), true],
   ["just after the webhook of another", 25, sampleCommit(4), true],
-])("a commit that the history lacks is mentioned only if it is not new: %s", async (_, seconds, webhookCommit, isMentioned) => {
-  const { objects, shown } = await historyTerminal([sampleHistory()]);
-  const lastWebhookTime = new Date(stagedNowMs - seconds * 1_000).toISOString();
-  const inFleet = { commit: sampleCommit(3), webhookCommit, lastWebhookTime, readyClusters: 3, desiredReadyClusters: 3 };
-  const created = objects.create(kinds.gitRepo, { metadata: { name: "shop" } }, options);
-  objects.replace(kinds.gitRepo, { ...created, status: inFleet }, { ...options, subresource: "status" });
-  expect((await shown(statusCommand)).includes("behind Fleet")).toBe(isMentioned);
-});
+])(
+  "a commit that is missing from the history is mentioned only if it is not new: %s",
+  async (_, seconds, webhookCommit, isMentioned) => {
+    const { objects, shown } = await historyTerminal([sampleHistory()]);
+    const lastWebhookTime = new Date(stagedNowMs - seconds * 1_000).toISOString();
+    const inFleet = { commit: sampleCommit(3), webhookCommit, lastWebhookTime, readyClusters: 3, desiredReadyClusters: 3 };
+    const created = objects.create(kinds.gitRepo, { metadata: { name: "shop" } }, options);
+    objects.replace(kinds.gitRepo, { ...created, status: inFleet }, { ...options, subresource: "status" });
+    expect((await shown(statusCommand)).includes("behind Fleet")).toBe(isMentioned);
+  },
+);
 
 test.each([
   ["failed", { branch: "main", revision: sampleCommit(1) }, true],
   ["deployed", { branch: "main", revision: "v1" }, true],
   ["failed", { revision: sampleCommit(1) }, false],
   ["failed", { branch: "main" }, false],
-] as const)("a %s stage says if Fleet ignores its revision: %j", async (outcome, spec, isIgnored) => {
+] as const)("a %s stage shows whether Fleet ignores its revision: %j", async (outcome, spec, isIgnored) => {
   const rollouts = [samplePastRollout(3, { outcome }), samplePastRollout(1)];
   const { objects, shown } = await historyTerminal([sampleHistory({ rollouts })]);
   objects.create(kinds.gitRepo, { metadata: { name: "shop" }, spec }, options);
@@ -113,7 +116,7 @@ async function withFleet(histories: readonly RolloutHistory[], readyClusters: nu
   return { ...started, states };
 }
 
-describe("the counts are Fleet's present ones, or none", () => {
+describe("the counts are Fleet's current ones, or absent", () => {
   test.each([
     ["all is well", staged, 6, "", ["deployed 3/3", "deployed 3/3"]],
     ["a crash loop", [sampleHistory()], 5, "l2", ["not ready 5/6"]],
@@ -134,7 +137,7 @@ describe("the counts are Fleet's present ones, or none", () => {
     expect(await (await withFleet(staged, 6, "", { gitJobStatus, conditions })).states()).toEqual([expected, expected]);
   });
 
-  test("a reader who may not list GitRepos gets none", async () => {
+  test("a user who may not list GitRepos gets none", async () => {
     const { api, states } = await withFleet(staged, 6);
     api.faults.add({ fault: forbidden, when: (it) => it.kind?.plural === "gitrepos" });
     expect(await states()).toEqual(["deployed", "deployed"]);
@@ -149,7 +152,7 @@ describe("what runs on a cluster", () => {
     expect(await states("l2")).toEqual(["deployed 1/1"]);
   });
 
-  test("is not what its stage runs if it was left out, or ran what fails elsewhere", async () => {
+  test("differs from its stage if the cluster was excluded, or deployed a commit that fails elsewhere", async () => {
     const rollouts = [samplePastRollout(3, { outcome: "failed" }), samplePastRollout(1)];
     const { shown } = await historyTerminal([
       sampleHistory({ clusters: [{ name: "berlin", isBehind: true }] }),

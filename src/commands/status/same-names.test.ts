@@ -12,7 +12,7 @@ const withCart = (gitRepo: string, repository: string, other: string) =>
 const rowsOf = (...histories: Parameters<typeof askHistory>[1]) =>
   columnsOf(askHistory("status", histories, { view: { width: 100 } }), "APP", "FROM", "STATE").toSorted();
 
-test("two rows that would read the same say which repository they are from", () => {
+test("two rows that would look the same show their repositories", () => {
   expect(rowsOf(withCart("red", "north", "pay"), withCart("blue", "south", "wiki"))).toEqual([
     "cart | acme/north | deployed",
     "cart | acme/south | deployed",
@@ -21,7 +21,7 @@ test("two rows that would read the same say which repository they are from", () 
   ]);
 });
 
-test("within one repository they say their Bundles", () => {
+test("within one repository they show their Bundles", () => {
   expect(rowsOf(withCart("red", "north", "pay"), withCart("blue", "north", "wiki")).slice(0, 2)).toEqual([
     "cart | blue-apps-cart | deployed",
     "cart | red-apps-cart | deployed",

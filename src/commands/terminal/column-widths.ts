@@ -1,11 +1,14 @@
-/** Names lose their middle, and texts and versions their end. No other cell is ever cut: it moves below its row instead. */
+/**
+ * Names are truncated in the middle, and texts and versions at the end. No other cell is ever truncated: it moves below its row
+ * instead.
+ */
 export const nameColumns: ReadonlySet<string> = new Set(["NAMESPACE", "APP", "GITREPO", "STAGE", "FROM"]);
 export const textColumns: ReadonlySet<string> = new Set(["AUTHOR", "TITLE"]);
 
 export const versionColumn = "VERSION";
 /** Enough for `1.1.0 (set in values)`. */
 export const versionColumnWidth = 22;
-/** Its sentences go on in the next line, so it must be the last column. */
+/** Its text wraps to the next line, so it must be the last column. */
 export const wrappedColumn = "DETAIL";
 
 /** Without room for these, only `-o wide` has them. The cells of any other column move below their rows. */
@@ -13,7 +16,9 @@ export const minorColumns: ReadonlySet<string> = new Set([...textColumns, "DURAT
 
 export const columnGap = 2;
 
-/** What a table gives up until it fits, in this order: columns, and the width that each keeps. With 0 it has no column. */
+/**
+ * The steps by which a table shrinks until it fits, in this order: columns, and the width that each keeps. 0 removes the column.
+ */
 const shrinkSteps: readonly Readonly<Record<string, number>>[] = [
   { TITLE: 32, AUTHOR: 13, DETAIL: 40, VERSION: 25, APP: 32, GITREPO: 24, STAGE: 20, NAMESPACE: 20, FROM: 32 },
   { TITLE: 24, AUTHOR: 0, GATE: 0, DURATION: 0, DETAIL: 20 },
@@ -64,7 +69,7 @@ export function fitColumnWidths(fullWidths: ReadonlyMap<string, number>, width: 
     appliedSteps.unshift([name, before, after]);
     widths.set(name, after);
   }
-  // The last sacrifice may have freed more than was needed, so the earlier ones are taken back as far as there is room.
+  // The last step may have freed more than was needed, so the earlier ones are undone as far as there is room.
   for (const [name, before, after] of appliedSteps) {
     if (widths.get(name) !== after) continue;
     widths.set(name, before);

@@ -29,7 +29,7 @@ describe("each of these gives a message with the remedy", () => {
     `);
   });
 
-  test("a missing right", async () => {
+  test("a missing permission", async () => {
     const { shown, api } = await historyTerminal(stagedHistories);
     const message = 'rollouthistories.signalman.dev is forbidden: User "tenant" cannot list resource "rollouthistories"';
     api.faults.add({

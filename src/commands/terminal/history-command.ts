@@ -32,13 +32,19 @@ export interface HistoryLookup {
   readonly present: LiveStatus;
 }
 
-/** Reads a subcommand's own settings before the cluster is asked. It refuses them, or returns how to answer or why it cannot. */
+/**
+ * Parses a subcommand's own settings before the cluster is read. Returns a problem with them, or a function that builds the
+ * output or an error message.
+ */
 export type HistoryHandler = (
   settings: Settings,
   view: TerminalView,
 ) => SettingProblem | ((found: HistoryLookup) => CommandOutput | string);
 
-/** What `status` and `history` share. Exit codes: 0 answered, also with "not known"; 1 not readable, or no such GitRepo; 2 wrong usage. */
+/**
+ * The part that `status` and `history` share. Exit codes: 0 success, even if the result is "unknown"; 1 not readable, or no such
+ * GitRepo; 2 wrong usage.
+ */
 export function defineHistoryCommand(subcommand: "status" | "history", handler: HistoryHandler): Command {
   return defineCommand(subcommand, (call) => runHistoryCommand(subcommand, call, handler));
 }
@@ -95,7 +101,10 @@ async function runHistoryCommand(
   }
 }
 
-/** If no namespace is given, `status` shows all, and so does `history` if that of the context has none. Both need the permission. */
+/**
+ * If no namespace is given, `status` shows all namespaces, and so does `history` if the context's namespace has no history. Both
+ * need the permission for that.
+ */
 async function listInScope(
   list: (namespace: string) => Promise<readonly RolloutHistory[]>,
   { subcommand, namespace, isGiven }: { subcommand: string; namespace: string; isGiven: boolean },
@@ -151,7 +160,7 @@ function createTerminalView(
   };
 }
 
-/** Reads `NAMESPACE/NAME` as `explain` does, and `NAME` or `KIND/NAME` as kubectl does. What is not given is "". */
+/** Parses `NAMESPACE/NAME` as `explain` does, and `NAME` or `KIND/NAME` as kubectl does. A part that is not given is "". */
 function parseGitRepoOperand(operands: readonly string[], settings: Settings): GitRepoName | SettingProblem {
   const { queryTime } = settings;
   // A shell splits `--at 2h ago`, and the duration alone means the same.
@@ -168,7 +177,7 @@ function parseGitRepoOperand(operands: readonly string[], settings: Settings): G
   return conflict === "" ? requested : { code: "SettingConflict", message: conflict };
 }
 
-/** Takes each name that a table shows: a GitRepo's, that of one target's object in `kubectl get`, or an app's. */
+/** Accepts each name that a table shows: a GitRepo's, that of one target's object in `kubectl get`, or an app's. */
 function findHistoriesByName(name: string, all: readonly RolloutHistory[]): readonly RolloutHistory[] {
   const byGitRepo = all.filter((it) => it.gitRepo === name);
   // A GitRepo's name hides the same name of an app or an object only within its own namespace.

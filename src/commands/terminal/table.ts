@@ -27,13 +27,13 @@ const sharedTextMax = 60;
 
 const keyColumns: ReadonlySet<string> = new Set(["APP", "STAGE", versionColumn, "STATE"]);
 
-/** Stands in a cell whose text is below the row. */
+/** Shown in a cell whose text has moved below the row. */
 const movedPlaceholder = "see below";
 
 /**
- * A table as kubectl prints one, of at most `width`. A column without any text is left out. So is one that is the same in all of
- * several rows, unless scripts look for it, and a line below the table says it once. Every text is made one printable line here, so that no title can move
- * the cursor or forge a row.
+ * A table as kubectl prints one, of at most `width`. A column without any text is omitted. So is one that is the same in all of
+ * several rows, unless scripts depend on it, and a line below the table shows its value once. Every text is made one printable
+ * line here, so that no title can move the cursor or forge a row.
  */
 export function formatTable(rows: readonly TableRow[], width: number): string {
   const all = rows.map(({ cells }) => Object.fromEntries(Object.entries(cells).map(([name, it]) => [name, toOneLine(it)])));
@@ -115,12 +115,15 @@ export function formatLine(text: string, width = Infinity): string {
   return `${getDisplayWidth(printable) <= width ? printable : wrapText(printable, width - 2).join("\n  ")}\n`;
 }
 
-/** The same, below a row or a heading. */
+/** Like `formatLine`, but indented, for use below a row or a heading. */
 export function formatIndented(text: string, width: number): string {
   return `  ${formatLine(text, width - 2).replaceAll(/\n(?=.)/g, "\n  ")}`;
 }
 
-/** JSON.stringify leaves characters that a terminal obeys, such as U+009B and those that reverse text. They are escaped too. */
+/**
+ * JSON.stringify does not escape some terminal control characters, such as U+009B and those that reverse text. This function
+ * does.
+ */
 export function toPrintableJson(value: unknown): string {
   const escapeUnicode = (text: string) =>
     text

@@ -9,10 +9,10 @@ import { formatRoughDuration } from "../explain/duration.ts";
 import { shortenShaInVersion } from "../../core/text/short-version.ts";
 import { versionColumnWidth } from "./column-widths.ts";
 
-/** How an answer is shown. */
+/** How the output is formatted. */
 export interface TerminalView {
   readonly now: number;
-  /** The minutes by which the reader's clock was ahead of UTC at a time. */
+  /** The user's offset from UTC at a given time, in minutes. */
   readonly offsetAt: (ms: number) => number;
   /** No line is wider than this. It is Infinity for `-o wide`, which shows everything. */
   readonly width: number;
@@ -27,7 +27,7 @@ export function getOutputWidth(output: string, stdout: Writable & { readonly col
   return output === "wide" ? Infinity : stdout.columns || pipeWidth;
 }
 
-/** An answer in both forms. Only the one that is printed is made. */
+/** The output in both formats. Only the one that is printed is built. */
 export interface CommandOutput {
   readonly text: () => string;
   readonly json: () => object;
@@ -75,7 +75,7 @@ export function formatVersionCell(app: string, commit: CommitDescription | undef
   const shown = selectAppVersion(getObjectName(app), commit?.versions);
   if (shown === undefined) return "";
   const version = shortenShaInVersion(shown.version) + formatValuesNote(shown);
-  // A table cuts a cell at its end, so a long owner gives way to the number.
+  // A table truncates a cell at its end, so a long owner is shortened to leave room for the version.
   const owner = truncate(shown.of ?? "", Math.max(ownerWidthMin, versionColumnWidth - version.length - 1));
   return `${owner} ${version}`.trimStart();
 }

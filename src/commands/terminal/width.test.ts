@@ -13,7 +13,7 @@ test.each([
   expect(getDisplayWidth(text)).toBe(cells);
 });
 
-test("a cut splits no character and no version", () => {
+test("truncation splits no character and no version", () => {
   expect(truncateEnd("配送日👩‍👩‍👧を表示", 10)).toBe("配送日👩‍👩‍👧…");
   expect(truncateEnd("Bump wiki to 1.20.3 today", 17)).toBe("Bump wiki to…");
   expect(wrapText("with wiki:1.20.3, Bump", 12)).toEqual(["with", "wiki:1.20.3,", "Bump"]);
@@ -23,7 +23,7 @@ test.each([
   ["eu-monitoring-exporter", "us-monitoring-exporter"],
   ["monitoring-exporter-eu", "monitoring-exporter-us"],
   ["monitoring-stack-eu-blackbox-exporter", "monitoring-stack-us-blackbox-exporter"],
-])("%s and %s differ when they are cut", (...names) => {
+])("%s and %s still differ when they are truncated", (...names) => {
   const cut = [...truncateNames(names, 10).values()];
   expect(new Set(cut).size).toBe(2);
   expect(cut.map(getDisplayWidth)).toEqual([10, 10]);

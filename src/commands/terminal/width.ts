@@ -5,7 +5,7 @@ const narrow = /^[ -~…]*$/;
 const eastAsian = String.raw`[\p{sc=Han}\p{sc=Hangul}\u2e80-\u33ff\ua000-\ua4cf\ufe10-\ufe19\ufe30-\ufe6f\uff01-\uff60\uffe0-\uffe6\u{1b000}-\u{1b2ff}\u{1f200}-\u{1f265}]`;
 const wide = new RegExp(String.raw`^(?:\p{RGI_Emoji}|\p{Emoji_Presentation}|[${eastAsian}--[\uff61-\uffdc]])`, "v");
 
-/** What a reader takes for one character each: a letter with its accents, a flag, or a family of emoji. */
+/** A grapheme looks like one character: a letter with its accents, a flag, or a family of emoji. */
 function splitGraphemes(text: string): readonly string[] {
   return narrow.test(text) ? text.split("") : Array.from(segmenter.segment(text), (it) => it.segment);
 }
@@ -32,7 +32,10 @@ export function truncateEnd(text: string, width: number): string {
   return `${(isInWord ? kept.replace(/[!-~]+$/, (word) => (/\d/.test(word) ? "" : word)) : kept).trimEnd()}${ellipsis}`;
 }
 
-/** Each name at this width. It loses its middle, or another part if it could then be taken for one of the others. */
+/**
+ * Truncates each name that is wider than `width`. It removes the middle, or another part if two names would then look the same.
+ * At width 9, `payments-production` becomes `paym…tion`.
+ */
 export function truncateNames(names: readonly string[], width: number): ReadonlyMap<string, string> {
   const long = [...new Set(names)]
     .filter((it) => getDisplayWidth(it) > width)

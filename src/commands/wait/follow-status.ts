@@ -11,7 +11,7 @@ import type { PollResult, StatusRef } from "./status-reader.ts";
  * (github-facts §1.7).
  */
 const pollIntervalMs = 10_000;
-/** GitHub's API may not know a pushed commit for some seconds. A commit that stays unknown is not in this repository. */
+/** GitHub's API may not find a pushed commit for some seconds. A commit that stays unknown is not in this repository. */
 const unknownCommitGraceMs = 30_000;
 
 export interface FollowStatusOptions {
@@ -19,9 +19,9 @@ export interface FollowStatusOptions {
   readonly timeoutMs: number;
   readonly clock: Clock;
   readonly poll: (now: number, signal: AbortSignal) => Promise<PollResult>;
-  /** Gets each state of the status, once. */
+  /** Called once for each state of the status. */
   readonly onStatus: (text: string) => void;
-  /** Gets each reason why there is no status to show, once. */
+  /** Called once for each reason why there is no status to show. */
   readonly onNote: (text: string) => void;
 }
 
@@ -31,7 +31,7 @@ export interface WaitResult {
   readonly reason: string;
 }
 
-/** Polls a commit's status until it is success, failure or error, the host refuses permanently, or the timeout passes. */
+/** Polls a commit's status until it is success, failure or error, the host returns a permanent error, or the timeout passes. */
 export async function followStatus(options: FollowStatusOptions, signal: AbortSignal): Promise<WaitResult> {
   const { statusRef, clock, timeoutMs, poll } = options;
   const printStatus = skipRepeats(options.onStatus);
@@ -88,7 +88,6 @@ function describePoll(result: PollResult, { context, commit, owner, repository }
   }
 }
 
-/** A hint for the user after a timeout. */
 function formatTimeoutHint(result: PollResult, text: string): string {
   if (result.kind === "shown") return `The status is still: ${text}`;
   if (result.kind !== "missing") return text;

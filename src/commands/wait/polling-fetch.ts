@@ -1,7 +1,9 @@
 import { limits } from "../../core/limits.ts";
 import type { Fetch } from "../../http/guarded-fetch.ts";
 
-/** A `fetch` for repeated reads. It uses ETags, so unchanged answers do not count against GitHub's limit (github-facts §1.7). */
+/**
+ * A `fetch` for repeated reads. It uses ETags, so unchanged responses do not count against GitHub's limit (github-facts §1.7).
+ */
 export function createPollingFetch(fetch: Fetch): Fetch {
   const cache = new Map<string, { readonly headers: Headers; readonly body: string }>();
   return async (input, init = {}) => {

@@ -18,9 +18,8 @@ export interface StatusRef {
 
 /**
  * The result of one poll:
- *
  * - shown: the status exists, on the commit or on a newer one that contains it.
- * - missing: the status does not exist; `others` are the commit's other contexts. `readError` says why newer commits could not be
+ * - missing: the status does not exist; `others` are the commit's other contexts. `readError` is why newer commits could not be
  *   read.
  * - commitUnknown: the repository exists but does not have the commit (yet).
  * - later: a temporary failure, or a rate limit until `untilMs`.
@@ -38,14 +37,13 @@ type FoundStatus = Extract<PollResult, { kind: "shown" }>;
 /** Each newer commit costs a request in every poll. Of more than twice this number, the oldest and the newest are read. */
 const successorsReadMax = 15;
 
-/** Reads a commit's status. */
 export class StatusReader {
   readonly #waitHost: WaitHost;
   readonly #statusRef: StatusRef;
   /** The successors up to each head of a branch; null if that head does not contain the commit. */
   readonly #successorsByHead = new Map<string, Successors | null>();
   readonly #successorReader: SuccessorReader;
-  /** Names that are not branches. They are not asked for again, because a 404 counts against the limit. */
+  /** Names that are not branches. They are not requested again, because a 404 counts against the rate limit. */
   readonly #unknownBranches = new Set([""]);
 
   constructor(waitHost: WaitHost, statusRef: StatusRef) {
@@ -65,7 +63,8 @@ export class StatusReader {
       const own = await this.#find(hosted, this.#statusRef.commit);
       if (own !== null) return own;
       const shared = await this.#findInNewer(hosted, now);
-      // A status by app is written just before a newer commit's outcome, which is about other apps.
+      // Checks again: with `scope: apps`, the commit's own status is written just before a newer commit's outcome, which is about
+      // other apps.
       const isOutcome = shared.kind === "shown" && shared.state !== "pending";
       return (isOutcome ? await this.#find(hosted, this.#statusRef.commit) : null) ?? shared;
     } catch (error) {
@@ -160,13 +159,13 @@ export class StatusReader {
   }
 }
 
-/** A success that reads "Deployed with 1d0c3e2" is that commit's, which may have less of the change. */
+/** A success that reads "Deployed with 1d0c3e2" belongs to that commit, which may contain less of the change. */
 function findDeployedSuccessor({ description }: FoundStatus, commits: readonly Successor[]): Successor | undefined {
   const named = parseDeployedWith(description);
   return named === undefined ? undefined : (commits.find((it) => it.commit.startsWith(named)) ?? commits.at(-1));
 }
 
-/** Why a newer commit's success is none for the change; null if it is one. */
+/** The status to report if a newer commit's success does not prove that the change is deployed; null if it does. */
 function checkChangeSurvived({ commit, content, changedBy }: Successor, hasFailed: boolean): FoundStatus | null {
   if (content === "unknown")
     return {

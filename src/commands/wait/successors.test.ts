@@ -70,7 +70,7 @@ test.each<[string, readonly Files[], RegExp, "failure"?]>([
   expect(`${exitCode} ${stdout}`).toMatch(expected);
 });
 
-test("a success that a commit in between only shares is measured in the commit that ran", async () => {
+test("a success that an intermediate commit only shares is checked against the commit that was deployed", async () => {
   const commit = await github.shop.git.commit(logo("one"));
   const sha = await github.shop.git.commit(other);
   const ran = await github.shop.git.commit(logo("two"));

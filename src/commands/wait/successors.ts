@@ -11,7 +11,7 @@ export type Successors =
   | { readonly kind: "found"; readonly commits: readonly Successor[] }
   | { readonly kind: "unknown"; readonly reason: string };
 
-/** A long range is cut by whole pages, and a commit that is not listed may have undone the change. */
+/** A long range is truncated by whole pages, and a commit that is not listed may have undone the change. */
 const commitsMax = limits.rangeCommitsMax / 2;
 
 /** The commits that came to the branch as one change, oldest first, and the commit before them. */
@@ -20,7 +20,7 @@ interface Rebase {
   readonly base: string;
 }
 
-/** Finds the successors of one commit. It keeps what does not change between polls. */
+/** Finds the successors of one commit. It caches what does not change between polls. */
 export class SuccessorReader {
   readonly #sha: string;
   readonly #isRejection: (error: unknown) => boolean;
@@ -45,7 +45,8 @@ export class SuccessorReader {
     const base = isMerged ? firstSuccessor.parents[0] : this.#rebase?.base;
     const range = base === undefined ? [{ sha, parents: [], message: "" }, ...newer] : await git.range(base, head);
     const landingsWith = (change: readonly string[]) => this.#listLandings(git, { range, head, change });
-    // An undoing of all that came with the commit need not restore the lines that the commit itself removed.
+    // A revert of the whole merge or rebase need not restore the lines that the commit itself removed, so those larger changes
+    // are traced too.
     const enclosingChanges: (readonly Landing[])[] = [];
     if (isMerged) enclosingChanges.push(await landingsWith([firstSuccessor.sha]));
     if (this.#rebase !== null) enclosingChanges.push(await landingsWith(this.#rebase.commits));
@@ -89,7 +90,7 @@ export class SuccessorReader {
   }
 }
 
-/** The line of first parents up to `head`, as far as it contains `sha`. Each commit comes after its parents in both lists. */
+/** The chain of first parents up to `head`, as far as it contains `sha`. Each commit comes after its parents in both lists. */
 function listFirstParents(sha: string, newer: readonly CommitNode[], head: string): readonly CommitNode[] {
   const containing = new Map<string, CommitNode>();
   for (const it of newer) if (it.parents.some((parent) => parent === sha || containing.has(parent))) containing.set(it.sha, it);

@@ -7,7 +7,7 @@ import { emptyLedger } from "../../core/pull-requests/ledger.ts";
 import { advanceLedger } from "../../core/pull-requests/advance-ledger.ts";
 import type { Trace } from "../../core/pull-requests/trace.ts";
 
-/** A newer commit of the branch, and what it has left of the awaited commit's change. */
+/** A newer commit of the branch, and how much of the awaited commit's change remains in it. */
 export interface Successor {
   readonly commit: string;
   readonly content: Trace["content"];
@@ -18,8 +18,10 @@ const locateWithoutApps = createFileLocator({ paths: [], otherPaths: () => [] })
 const locateFile: FileLocator = (file) => (locateWithoutApps(file) === "nowhere" ? "nowhere" : "inside");
 
 /**
- * Measures a change in each of `commits`. It is the only pull request of `landings`. In each of `enclosingChanges`, the only pull
- * request is a larger change of which it was a part.
+ * Computes how much of a change remains in each of `commits`. The change is the only pull request in `landings`. Each of
+ * `enclosingChanges` is the same history with a larger change as its only pull request. For example, if C is the last commit of a
+ * rebased pull request A-B-C, then `landings` traces C and an enclosing change traces A-B-C, so that a revert of the whole pull
+ * request also undoes C.
  */
 export function traceChangeInSuccessors(
   commits: readonly CommitNode[],
@@ -39,7 +41,7 @@ export function traceChangeInSuccessors(
   });
 }
 
-/** By commit. A commit is absent if the change has not come with it or before it. */
+/** By commit. A commit is absent if it does not contain the change. */
 type TraceByCommit = ReadonlyMap<string, Successor>;
 
 function traceByFolder(landings: readonly Landing[]): readonly TraceByCommit[] {
@@ -50,7 +52,7 @@ function traceByFolder(landings: readonly Landing[]): readonly TraceByCommit[] {
   );
 }
 
-/** Takes a ledger of that one entry through the landings. */
+/** Advances a ledger with only the change's entry through the landings. */
 function traceLandings(landings: readonly Landing[], locate: FileLocator): TraceByCommit {
   const traces = new Map<string, Successor>();
   let ledger = emptyLedger;

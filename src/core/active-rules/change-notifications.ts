@@ -23,8 +23,8 @@ export type NotificationChange =
   | { readonly kind: "remove"; readonly notification: NotificationIdentity };
 
 /**
- * Records a change for `applyNotificationChanges`, which takes all changes of a step together. A Notification that was created
- * again inherits nothing.
+ * Records a change for `applyNotificationChanges`, which applies all changes of a step together. A recreated Notification
+ * inherits nothing.
  */
 export function recordNotificationChange(state: CoreState, change: NotificationChange, now: number): void {
   const { known, edited } = state.notifications;
@@ -44,15 +44,17 @@ export function recordNotificationChange(state: CoreState, change: NotificationC
 }
 
 /**
- * Resolves the rules again, and unparks the streams of the edited Notifications. No message is sent until its GitRepo is judged
- * again, because the stream has the old rule until then. Only if `isComplete` can an edit be checked against the other levels.
+ * Resolves the rules again, and unparks the streams of the edited Notifications. No message is sent until its GitRepo is
+ * reevaluated, because the stream has the old rule until then. An edit can be validated against the other levels only if
+ * `isComplete`.
  */
 export function applyNotificationChanges(state: CoreState, now: number, isComplete = state.isSynced): void {
   const { notifications, repositoryPolicy: policy, isOwnHost, ownHostUrls, boardUrl, installation, gitCaches } = state;
   const { known, edited, workspaces, knownRules: ruleCache, resolution: previousResolution } = notifications;
   if (state.isSynced && edited.size > 0) backfillAlertedReceivers(state, now);
   for (const it of selectEffectiveSpecs([...known.values()], { isComplete })) {
-    // An edit that has taken effect is final, as after a restart: a later change of another does not bring the previous spec back.
+    // An edit that has taken effect is final, as after a restart: a later change to another Notification does not restore the
+    // previous spec.
     known.set(getNotificationKey(it.identity), isComplete && it.problems.length === 0 ? { ...it, previous: it.current } : it);
   }
   const { valid, invalid } = splitByValidity([...known.values()]);
@@ -69,7 +71,8 @@ export function applyNotificationChanges(state: CoreState, now: number, isComple
   updateGitAccounts(state, { valid, changed: [...edited.keys()].flatMap((it) => known.get(it)?.notification ?? []) }, now);
   const [before, after] = [previousResolution.levels, notifications.resolution.levels];
   const changed = findDifferences(new Set(before.all), new Set(after.all));
-  // A new namespace or a final gate reserves contexts, and an account reads the git history, also for GitRepos that it does not select.
+  // A new namespace, a final gate and an account also affect GitRepos that the Notification does not select: the first two
+  // reserve contexts, and an account reads the git history.
   const affectsAllGitRepos = (it: Notification) => getFinalNames(it.spec).size > 0 || hasGitAccount(it);
   const hasOtherNamespaces = findDifferences(before.namespaces, after.namespaces).some((it) => !workspaces.has(it));
   if (hasOtherNamespaces || tenants !== gitCaches.tenants.join() || changed.some(affectsAllGitRepos)) invalidateAllRules(state);
@@ -82,15 +85,15 @@ function findDifferences<Item>(one: ReadonlySet<Item>, other: ReadonlySet<Item>)
   return [...one, ...other].filter((it) => one.has(it) !== other.has(it));
 }
 
-/** Call it when all Notifications are read. */
+/** Call this once all Notifications have been read. */
 export function completeNotifications(state: CoreState, now: number): void {
   applyNotificationChanges(state, now, true);
   invalidateAllRules(state);
-  // This step is long enough without the first report.
+  // This step is already slow, so the first status update is postponed.
   if (state.notifications.known.size > limits.firstReportsMax) state.reportAtMs = now + limits.firstReportsPauseMs;
 }
 
-/** Notes a namespace that has a Cluster or a GitRepo. Status contexts that name the namespace are then reserved for it. */
+/** Records a namespace that has a Cluster or a GitRepo. Status contexts that contain the namespace are then reserved for it. */
 export function recordWorkspace(state: CoreState, namespace: string): void {
   const { workspaces } = state.notifications;
   if (workspaces.has(namespace) || isPlatformNamespace(namespace)) return;
@@ -126,7 +129,8 @@ function invalidateSelectedRules(state: CoreState, levels: readonly Notification
     if (before?.size !== 0 || after.size > 0)
       for (const { uid } of state.gitRepos.findByRepository(repository)) toEvaluate.add(uid);
   }
-  // A Notification with the name of a ClusterNotification shows that one's problems, also for GitRepos that it does not select.
+  // A Notification with the same name as a ClusterNotification shows the ClusterNotification's problems, even for GitRepos that
+  // it does not select.
   const hasClusterWideName = ({ name }: NotificationIdentity) =>
     notifications.known.has(getNotificationKey({ kind: "ClusterNotification", namespace: "", name }));
   const namespaces = new Set([...notifications.edited.values()].filter(hasClusterWideName).map((it) => it.namespace));

@@ -59,7 +59,7 @@ test("a conflict ends when its GitRepo is deleted, and that is reported", () => 
   expect([state.notifications.conflicts.size, state.isReportDue]).toEqual([0, true]);
 });
 
-test("contexts are compared without case, as on GitHub, and repositories in any spelling", () => {
+test("contexts are compared case-insensitively, as on GitHub, and repositories in any spelling", () => {
   const gitRepos = [{ name: "shop" }, { name: "pay", repo: "git@github.com:Acme/app.git" }];
   expect(settled('{ context: "Deploy" }', gitRepos).map((it) => it[1])).not.toEqual(["status", "status"]);
 });

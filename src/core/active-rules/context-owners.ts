@@ -82,10 +82,10 @@ function selectWinner(state: CoreState, claims: readonly Claim[]): Claim | undef
 }
 
 /**
- * Ranks the claims to a gate's name: the platform's gate, then a final gate, then the rule that has the name already. Age cannot
- * decide, because anyone can add a gate to an old Notification. Another shard's streams are not known here, so a rule of that
- * shard may have the name. A status that is not a gate counts only if it is the platform's, so that a tenant cannot take its name
- * by declaring a gate.
+ * Ranks the claims to a gate's name: the platform's gate, then a final gate, then the rule that already uses the name. Age cannot
+ * decide, because anyone can add a gate to an old Notification. Another shard's streams are not visible here, so a rule of that
+ * shard may be using the name. A status that is not a gate counts only if it is the platform's, so that a tenant cannot take its
+ * name by declaring a gate.
  */
 function rankClaim(state: CoreState, claim: Claim): number {
   const isPlatform = isPlatformNamespace(claim.gitRepo.namespace);
@@ -128,7 +128,7 @@ export function removeLostContexts(state: CoreState, gitRepo: GitRepoRecord, rul
   };
 }
 
-/** False if the problem concerns only clusters that are in no named target, and the GitRepo deploys to no such cluster. */
+/** False if the problem affects only clusters that are in no named target, and the GitRepo deploys to no such cluster. */
 export function isProblemRelevant({ inventory }: CoreState, gitRepo: GitRepoRecord, { outsideOf }: RuleProblem): boolean {
   if (outsideOf === undefined) return true;
   const deployments = inventory.view(gitRepo.uid)?.bundleDeployments.values() ?? [];

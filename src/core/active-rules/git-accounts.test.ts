@@ -49,7 +49,7 @@ function relationIn(state: CoreState, namespace: string): string {
   return getGitCache(state, { namespace, repo }).relation(pair, 0);
 }
 
-/** The servers of each question that goes out when these namespaces want the same relation. */
+/** The servers of each query that is sent when these namespaces need the same relation. */
 function asked(state: CoreState, ...namespaces: readonly string[]): readonly string[] {
   for (const namespace of namespaces) relationIn(state, namespace);
   return state.gitCaches.takeDue(0).map((inquiry) =>
@@ -59,7 +59,7 @@ function asked(state: CoreState, ...namespaces: readonly string[]): readonly str
   );
 }
 
-/** Lets the namespace ask, and returns the answer as an input. */
+/** Runs the namespace's query, and returns the result as an input. */
 function answered(state: CoreState, namespace: string, answer: GitQueryResult): CoreInput[] {
   relationIn(state, namespace);
   return state.gitCaches.takeDue(0).map((query) => ({ kind: "answered", query, answer, requestedMs: 0 }));
@@ -72,19 +72,19 @@ const removed: CoreInput = {
 };
 
 test.each(["a.example.com", "ssh.example.com", "ssh.example.com:8443"])(
-  "a tenant's server %s is asked for that tenant alone",
+  "a tenant's server %s is queried only for that tenant",
   (server) => {
     const state = stateWith({ "team-a": gitea(server), "team-b": gitea("b.example.com"), "fleet-default": webhook });
     expect(["team-a", "team-b", "fleet-default"].map((it) => asked(state, it))).toEqual([[server], ["b.example.com"], [""]]);
   },
 );
 
-test("namespaces without an account of their own share one question, which goes to the platform's accounts", () => {
+test("namespaces without their own account share one query, which goes to the platform's accounts", () => {
   const state = stateWith({ "team-a": webhook, "team-b": null, "fleet-default": gitea("own.example.com") }, forAll);
   expect(asked(state, "team-a", "team-b", "fleet-default")).toEqual(["git.example.com own.example.com"]);
 });
 
-test("a tenant's own account is asked before the platform's", () => {
+test("a tenant's own account is queried before the platform's", () => {
   expect(asked(stateWith({ "team-a": gitea("a.example.com") }, forAll), "team-a")).toEqual(["a.example.com git.example.com"]);
 });
 
@@ -103,13 +103,13 @@ test("an override with a tenant's CA makes the platform's account that tenant's"
 test.each([
   [behind, "behind"],
   [{ kind: "noRepository", reason: "404" } as const, "unknownEver"],
-])("a tenant's answer %j holds for that tenant alone", (answer, relation) => {
+])("a tenant's result %j applies only to that tenant", (answer, relation) => {
   const state = stateWith({ "team-a": gitea("a.example.com"), "team-b": webhook });
   stepUnsynced(state, answered(state, "team-a", answer), 0);
   expect([relationIn(state, "team-a"), relationIn(state, "team-b")]).toEqual([relation, "unknownYet"]);
 });
 
-test("in a tenant's namespace, what the platform's account writes rests on the shared history", () => {
+test("in a tenant's namespace, the platform's account writes based on the shared history", () => {
   const state = stateWith({ "team-a": gitea("a.example.com") }, notified("team-a", webhook, "hook"));
   const comment = {
     gitea: {
@@ -127,7 +127,7 @@ test("in a tenant's namespace, what the platform's account writes rests on the s
   expect(Object.fromEntries(read)).toEqual({ git: "behind", hook: "behind", all: "unknownYet" });
 });
 
-test("a tenant's unanswered questions take no room from another namespace", () => {
+test("a tenant's pending queries do not use up another namespace's slots", () => {
   const state = stateWith({ "team-a": gitea("a.example.com"), "team-b": webhook });
   for (let index = 0; index < 2 * limits.ownerQueriesMax; index += 1)
     getGitCache(state, { namespace: "team-a", repo }).relation({ ...pair, head: String(index) }, 0);
@@ -135,7 +135,7 @@ test("a tenant's unanswered questions take no room from another namespace", () =
   expect(asked(state, "team-b")).toEqual([""]);
 });
 
-test("a tenant's edit repeats its own failed questions, and those of nobody else", () => {
+test("a tenant's edit retries only its own failed queries", () => {
   const state = stateWith({ "team-a": gitea("a.example.com"), "team-b": webhook });
   const limited = { kind: "unavailable", retryAtMs: 60_000, reason: "429" } as const;
   stepUnsynced(state, [...answered(state, "team-a", limited), ...answered(state, "team-b", limited)], 0);
@@ -143,19 +143,19 @@ test("a tenant's edit repeats its own failed questions, and those of nobody else
   expect(asked(state)).toEqual(["other.example.com"]);
 });
 
-test("an answer that comes after the tenant's last account is gone reaches nobody", () => {
+test("a result that arrives after the tenant's last account is removed is discarded", () => {
   const state = stateWith({ "team-a": gitea("a.example.com"), "team-b": webhook });
   stepUnsynced(state, [removed, ...answered(state, "team-a", behind)], 0);
   expect([state.gitCaches.tenants, relationIn(state, "team-b")]).toEqual([[], "unknownYet"]);
 });
 
-test("a push helps every namespace", () => {
+test("a push updates the history of every namespace", () => {
   const state = stateWith({ "team-a": gitea("a.example.com"), "team-b": webhook });
   stepUnsynced(state, [{ kind: "pushed", repository, commits: [{ sha: "b", parents: ["a"] }] }], 0);
   expect([relationIn(state, "team-a"), relationIn(state, "team-b")]).toEqual(["ahead", "ahead"]);
 });
 
-test("a host that no account reaches is not asked, until the namespace or the platform names an account", () => {
+test("a host without an account is not queried, until the namespace or the platform configures one", () => {
   const state = newCoreState({ shard: "", repositoryPolicy: policy, canQueryGitHost: (host) => host === "github.com" });
   const known = (namespace: string, host = repository.host) => {
     const history = getGitCache(state, { namespace, repo });
@@ -171,7 +171,7 @@ test("a host that no account reaches is not asked, until the namespace or the pl
   expect(known("team-a")).toEqual(["unknownYet", "unknownYet", 3]);
 });
 
-test("a namespace without a grant asks nothing, and reads neither the answers of others nor a push", () => {
+test("a namespace without a grant sends no query, and reads neither the results of others nor a push", () => {
   const state = stateWith({ outsider: gitea("outsider.example.com"), stranger: webhook, "team-b": webhook });
   stepUnsynced(state, answered(state, "team-b", behind), 0);
   stepUnsynced(state, [{ kind: "pushed", repository, commits: [{ sha: "c", parents: ["a"] }] }], 0);
@@ -189,7 +189,7 @@ test("a namespace without a grant asks nothing, and reads neither the answers of
   expect(read("team-b")).toEqual(["behind", "ahead", "unknownYet", 4]);
 });
 
-test("a grant for one repository opens no other", () => {
+test("a grant for one repository gives no access to another", () => {
   const other = { namespace: "team-a", repo: "git@ssh.example.com:acme/payroll.git" };
   const history = getGitCache(stateWith({ "team-a": gitea("a.example.com") }), other);
   expect(history.relation({ ...pair, repository: { ...repository, name: "payroll" } }, 0)).toBe("unknownEver");

@@ -8,7 +8,7 @@ import type { Notification } from "../notification/schema/notification.ts";
 import type { LevelSpec } from "../notification/schema/target-spec.ts";
 import type { CoreState } from "../state/core-state.ts";
 
-/** The most accounts that are asked about one repository's commits. Each account costs a request. */
+/** The maximum number of accounts that are queried about one repository's commits. Each account costs a request. */
 const accountsQueriedMax = 3;
 
 /** A rule that reads a repository's commits, with the namespace of its GitRepo. */
@@ -18,8 +18,8 @@ interface Reader {
 }
 
 /**
- * The accounts that are asked about a repository before Signalman's own account; at most `accountsQueriedMax`. A tenant's
- * accounts come first, and serve only that tenant's questions. The platform's accounts serve everybody's questions.
+ * The accounts that are queried about a repository before Signalman's own account; at most `accountsQueriedMax`. A tenant's
+ * accounts come first, and serve only that tenant's queries. The platform's accounts serve all queries.
  */
 export function selectGitAccounts(
   state: CoreState,
@@ -38,8 +38,8 @@ export function selectGitAccounts(
 }
 
 /**
- * Updates which tenants have a separate `GitCache` and which hosts can be asked, after Notifications have changed. `changed` has
- * those of them that are in effect.
+ * Updates which tenants have a separate `GitCache` and which hosts can be queried, after Notifications have changed. `changed`
+ * lists the changed Notifications that are in effect.
  */
 export function updateGitAccounts(
   state: CoreState,
@@ -62,7 +62,7 @@ export function hasGitAccount(notification: Notification): boolean {
   return listSecretNamespaces(notification).length > 0;
 }
 
-/** The tenants that no longer name an account, but may need their `GitCache` to close the marks of a former account. */
+/** The tenants that no longer configure an account, but may need their `GitCache` to close the marks of a previous account. */
 function findClosingTenants({ gitCaches, delivery }: CoreState, named: ReadonlySet<string>): readonly string[] {
   const previous = gitCaches.tenants.filter((it) => !named.has(it));
   return previous.filter((tenant) =>
@@ -74,7 +74,7 @@ function isOfPlatform({ identity }: Notification): boolean {
   return identity.kind === "ClusterNotification" || isPlatformNamespace(identity.namespace);
 }
 
-/** The namespaces of the Secrets that a Notification names for git hosts. */
+/** The namespaces of the Secrets that a Notification references for git hosts. */
 function listSecretNamespaces({ identity, spec }: Notification): readonly string[] {
   const { destinations = [], targets = [] }: LevelSpec = spec;
   return [...destinations, ...targets.flatMap((it) => it.destinations ?? [])].flatMap((destination) => {

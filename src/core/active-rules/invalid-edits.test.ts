@@ -122,7 +122,7 @@ test("an outage after a typo and a restart is sent", () => {
   expect(edits.player.sent).toContainEqual({ url: "https://old.example.com", gitRepo: "shop" });
 });
 
-test("a newer spec that another shard has saved replaces the remembered one, and an older one does not", () => {
+test("a newer spec that another shard has saved replaces the cached one, and an older one does not", () => {
   const edits = new Edits({ a: { destinations: [pager("old")] } });
   const first = edits.report("a")?.lastValid;
   edits.apply("a", {}, {});
@@ -207,7 +207,7 @@ describe("an override", () => {
     edits.apply("/a", { destinations: [pager("platform", typo)] }).expectReceivers("team", "chat");
   });
 
-  test("whose edit needs an edit of its default takes effect with that edit, and for good", () => {
+  test("whose edit needs an edit of its default takes effect with that edit, permanently", () => {
     const edits = withDefault().apply("a", { destinations: [{ name: "chat", suspend: true }] });
     edits.apply("a", { destinations: [{ name: "second", order: "every" }] }).expectReceivers("platform");
     edits.apply("/a", { destinations: [chat, { ...pager("second"), name: "second" }] });

@@ -17,13 +17,13 @@ interface ReportInput {
   readonly known: KnownNotification;
   readonly shown: readonly StreamState[];
   readonly counted: readonly StreamState[];
-  /** What would make its next message fail. */
+  /** The problem that would make the Notification's next message fail. */
   readonly foreseen: PreflightFailure | null;
   /** The warnings about a selector or a target that matches nothing. */
   readonly unmatched: readonly Problem[];
 }
 
-/** Returns a function that builds a Notification's status. It is for one report on all Notifications. */
+/** Returns a function that builds a Notification's status. Use it for only one round of status updates. */
 export function createReportBuilder(state: CoreState): (input: ReportInput) => NotificationReport {
   const findProblems = createProblemFinder(state);
   const getUndecided = indexByNotification([...state.delivery.undecided.values()], listShowingNotifications);
@@ -37,7 +37,7 @@ export function createReportBuilder(state: CoreState): (input: ReportInput) => N
 
 type Problems = Record<"problems" | "warnings", readonly Problem[]>;
 
-/** Of the `counted` streams, only the `shown` ones may give their errors (`listShowingNotifications`). */
+/** Of the `counted` streams, only the `shown` ones may expose their errors (`listShowingNotifications`). */
 function buildReport(
   state: CoreState,
   { known, shown, counted, foreseen }: ReportInput,
@@ -75,14 +75,17 @@ function buildReport(
 
 /**
  * True for notes that change a Notification's status. A withdrawn message no longer waits or fails. A message that waits for a
- * refused write counts as failing. A `when` that cannot be evaluated shows nowhere else.
+ * rejected write counts as failing. A `when` that cannot be evaluated is not shown anywhere else.
  */
 export function affectsNotificationStatus(note: DeliveryNote): boolean {
   if (note.kind === "saved" || note.kind === "saveFailed" || note.kind === "saveConflicted") return isWriteFailing(note);
   return note.kind === "superseded" || note.kind === "undecided";
 }
 
-/** Returns a function that finds what is wrong with a Notification itself. A warning blocks nothing. It is for one report. */
+/**
+ * Returns a function that finds the problems of a Notification itself. A warning blocks nothing. Use it for only one round of
+ * status updates.
+ */
 export function createProblemFinder(state: CoreState): (input: Pick<ReportInput, "known" | "unmatched">) => Problems {
   const { resolution, conflicts } = state.notifications;
   const getOtherProblems = indexByNotification([...resolution.problems, ...[...conflicts.values()].flat()], (it) => [
@@ -107,7 +110,7 @@ export function createProblemFinder(state: CoreState): (input: Pick<ReportInput,
 export function countInvalidNotifications({ notifications, isSynced }: CoreState): ReadonlyMap<string, number> {
   const known = isSynced ? [...notifications.known.values()] : [];
   const rejected = known.filter((it) => it.problems.length > 0);
-  // An override may do without the platform's secrets on purpose.
+  // An override may intentionally not inherit the platform's secrets.
   const problems = notifications.resolution.problems.filter((it) => it.problem.code !== "SecretNotInherited");
   const incomplete = new Set(problems.map((it) => getNotificationKey(it.notification)));
   return new Map([
@@ -132,7 +135,7 @@ function findWorstFailure(
     const suffix = ` (${describeStreamSubject(state, stream)}, destination "${stream.identity.destination}")`;
     return truncate(reason, limits.conditionMessageMax - suffix.length) + suffix;
   };
-  // A message that fails as foreseen is no news. Other words for it would cause a second event.
+  // A failure that the preflight predicted is already reported. A different text for it would cause a second event.
   const parked = failing.find(
     (it) => hasPendingMessages(it) && it.head.phase === "parked" && !foreseen?.reasons.has(it.lastError),
   );
@@ -160,7 +163,7 @@ function describeBadReferences(problems: readonly string[]): NotificationReport[
   return { code: "BadReference", message: `${problems.slice(0, limits.problemsMax).join(" ")} All other reports are delivered.` };
 }
 
-/** What a stream is about, in words. A group has its repository's name, so its GitRepos are named too. */
+/** Describes what a stream is about. A group is named after its repository, so its GitRepos are listed too. */
 export function describeStreamSubject(
   { inventory }: CoreState,
   { identity, memberUids = [] }: Pick<StreamState, "identity"> & Partial<Pick<StreamState, "memberUids">>,

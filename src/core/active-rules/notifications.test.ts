@@ -45,7 +45,7 @@ test.each([
   ["BundleFailed", "GitRepo fleet-default/shop"],
   ["GitRepoAdded", "GitRepo fleet-default/shop"],
   ["ClusterOffline", "cluster/c1 in fleet-default"],
-] as const)("if `when` fails for %s, its Notification says so", (event, about) => {
+] as const)("if `when` fails for %s, its Notification reports that", (event, about) => {
   const when = "pullRequests[0].number > 0";
   const story = new ShopStory({
     spec: { destinations: [{ name: "hook", events: [event], when, webhook: { url: "https://hooks.example.com" } }] },
@@ -82,7 +82,7 @@ test("the report warns of an unknown target until another Notification adds it",
   expect([report?.problems, report?.warnings]).toEqual([[], undefined]);
 });
 
-test("a refused destination is a problem, and the other destination is still sent", () => {
+test("a denied destination is a problem, and the other destination is still sent", () => {
   const destinations = [
     { name: "status", github: { commitStatus: {} } },
     { name: "again", github: { commitStatus: {} } },

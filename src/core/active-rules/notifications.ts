@@ -49,7 +49,7 @@ export function recordConflicts(state: CoreState, uid: string, problems: readonl
   else conflicts.delete(uid);
 }
 
-/** Reports the Notifications whose status changed. Runs every `reportIntervalMs` at most, or soon after one was edited. */
+/** Reports the Notifications whose status changed. Runs at most every `reportIntervalMs`, or soon after an edit. */
 export function reportNotifications(state: CoreState, now: number): CoreEffect[] {
   if (now < getReportDueMs(state)) return [];
   updateStuckStreams(state, now);
@@ -66,7 +66,7 @@ export function reportNotifications(state: CoreState, now: number): CoreEffect[]
   let remaining = limits.firstReportsMax;
   for (const [key, known] of state.notifications.known) {
     const foreseen = preflight?.failures.get(key) ?? null;
-    // The answer makes another report due.
+    // The result of the check will trigger another report.
     if (foreseen === "unchecked") continue;
     if (known.notification !== null && takeFirstVisit(state, known.notification)) remaining -= 1;
     if (remaining < 0) {
@@ -102,7 +102,7 @@ export function recordLastSent(state: CoreState, effects: readonly CoreEffect[],
   }
 }
 
-/** Makes a Warning event about the Notification for messages that were given up, because no later status shows them. */
+/** Builds a Warning event on the Notification for abandoned messages, because no later status shows them. */
 export function buildAbandonedWarnings(state: CoreState, effects: readonly CoreEffect[]): CoreEffect[] {
   return effects.flatMap((effect) => {
     const dropped = effect.kind === "note" ? describeDroppedMessages(state, effect.note) : null;
@@ -113,7 +113,7 @@ export function buildAbandonedWarnings(state: CoreState, effects: readonly CoreE
   });
 }
 
-/** Makes a Warning event for each status that shares its context with another writer. */
+/** Builds a Warning event for each status that shares its context with another writer. */
 export function buildOtherWriterWarnings(state: CoreState, effects: readonly CoreEffect[]): CoreEffect[] {
   return effects.flatMap((effect) => {
     if (effect.kind !== "note" || effect.note.kind !== "delivered" || effect.note.otherWriter === undefined) return [];
@@ -129,7 +129,7 @@ export function buildOtherWriterWarnings(state: CoreState, effects: readonly Cor
 }
 
 /**
- * The warning for a note about messages that were given up; null for any other note. The text names no GitRepo, so that a dead
+ * The warning for a note about dropped messages; null for any other note. The text omits the GitRepo, so that an unreachable
  * receiver causes one event and not one for each GitRepo.
  */
 function describeDroppedMessages(

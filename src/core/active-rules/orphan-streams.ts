@@ -107,8 +107,8 @@ function checkStream(
 }
 
 /**
- * Queues the last messages of a stream that has lost its rule. Any receiver gets them if only the target is gone, and a pager
- * always. Returns "vacant" if the stream must send its whole queue, because a pager waits for a resolve.
+ * Queues the last messages of a stream that has lost its rule. A pager always gets them; other receivers only if nothing but the
+ * target was removed. Returns "vacant" if the stream must send its whole queue, because a pager waits for a resolve.
  */
 function endUnreported(
   state: CoreState,
@@ -124,7 +124,7 @@ function endUnreported(
   return reason;
 }
 
-/** The rule of the pager that has an alert of the stream's apps open; null if there is none, or it is suspended. */
+/** The rule of the pager that has an open alert for the stream's apps; null if there is none, or it is suspended. */
 function findPagerToResolve(state: CoreState, stream: StreamState): Rule | null {
   const { identity } = stream;
   const isAboutApps = isAppStream(identity) || identity.subject.startsWith(untargetedPrefix);
@@ -150,7 +150,9 @@ function reportDeletion(state: CoreState, stream: StreamState, now: number): voi
   reportFailureGone(state.delivery, { stream, rule: stream.rule, isDeleted: true }, now);
 }
 
-/** Resumes an orphan whose GitRepo exists again, so that its pending marks and messages are kept until the GitRepo is judged. */
+/**
+ * Resumes an orphan whose GitRepo exists again, so that its pending marks and messages are kept until the GitRepo is evaluated.
+ */
 function resumeIfRecreated(state: CoreState, stream: StreamState, now: number): void {
   if (stream.identity.subject === gitRepoSubject && stream.orphanedFor !== "") {
     const rule = findDeletedGitRepoRule(state, stream);
@@ -159,8 +161,8 @@ function resumeIfRecreated(state: CoreState, stream: StreamState, now: number): 
 }
 
 /**
- * Orphans the stream of a target that the GitRepo's last cluster has left, until a cluster comes back, however late. With `order:
- * every` the queue is still sent. Other streams go silent, like muted ones.
+ * Orphans the stream of a target that the GitRepo's last cluster has left, until a cluster returns, however late. With `order:
+ * every` the queue is still sent. Other streams stop sending, like muted ones.
  */
 export function orphanEmptyTarget(state: CoreState, emptyTarget: EmptyTarget, now: number): void {
   const { rule, gitRepo } = emptyTarget;
@@ -191,8 +193,8 @@ interface EmptyTarget {
 }
 
 /**
- * True if the unnamed target is empty because new targets took its clusters. Nothing was removed from a cluster then, so the
- * stream ends as if its target had been deleted from the Notification. After a restart the former targets are unknown. Lost
+ * True if the unnamed target is empty because its clusters moved to new targets. Nothing was removed from a cluster then, so the
+ * stream ends as if its target had been deleted from the Notification. After a restart the previous targets are unknown. Lost
  * objects then show that a cluster has really left.
  */
 function wasRepartitioned({ orphanedFor, rule: previous }: StreamState, { rule, hasLostObjects }: EmptyTarget): boolean {
@@ -201,8 +203,8 @@ function wasRepartitioned({ orphanedFor, rule: previous }: StreamState, { rule, 
 }
 
 /**
- * The rule for the last message of a target that was taken out of its Notification; null if more than the target is gone. After a
- * restart the target's own rule is unknown, and the unnamed target's rule takes its place.
+ * The rule for the last message of a target that was removed from its Notification; null if more than the target was removed.
+ * After a restart the target's own rule is unknown, so the unnamed target's rule is used.
  */
 function findLostTargetRule(state: CoreState, { identity, rule }: StreamState, gitRepos: readonly GitRepoRecord[]): Rule | null {
   if (hasTarget(state, identity, gitRepos) !== false) return null;
@@ -218,7 +220,7 @@ function hasTarget({ notifications }: CoreState, identity: StreamIdentity, gitRe
   return identity.target === "" || notifications.resolution.levels.hasTarget(identity, gitRepos);
 }
 
-/** The known git history of the repository that the stream last reported on. */
+/** The cached git history of the repository that the stream last reported on. */
 function getStreamCommitGraph(state: CoreState, { repo, rule, identity }: StreamState, now: number): CommitGraph {
   return createCommitGraph(state, { repo, branch: "", namespace: identity.gitRepoNamespace, rule }, now);
 }
@@ -253,7 +255,7 @@ function haveMembersLeft(
   const repository = parseRepositoryKey(repo);
   const isSibling = (it: Omit<GitRepoReference, "name">) =>
     it.namespace === identity.gitRepoNamespace && parseRepositoryKey(it.repo) === repository;
-  // After a restart only `shownBy` knows any member.
+  // After a restart, the members are recorded only in `shownBy`.
   if ([...memberUids, ...shownBy.uids].some((uid) => inventory.view(uid) !== null)) return true;
   return gitRepos.findByRepository(repository).some(isSibling) || [...handover.elsewhere.values()].some(isSibling);
 }

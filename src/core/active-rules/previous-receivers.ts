@@ -28,18 +28,21 @@ import type { CoreState } from "../state/core-state.ts";
 import { describeReceiver, rebuildPreviousRule, withSecretsHash } from "../state/previous-rule.ts";
 import { listNeededSecrets } from "../state/secret-needs.ts";
 
-// An edit, or a label of a GitRepo or a cluster, can give a stream another receiver while an alert is open. The former receiver
-// would then wait for ever. So a stream remembers who got its failure, and each former receiver gets a copy of the end. The copy
-// has a cleanup stream of its own, so that neither receiver can delay the other.
+// Editing a Notification, or a label of a GitRepo or a cluster, can change a stream's receiver while an alert is open. The alert
+// at the previous receiver would then never be resolved. So a stream records which receivers got its failure, and each previous
+// receiver gets a copy of the resolve. The copy has its own cleanup stream, so that neither receiver can delay the other.
 
-/** Remembers the receiver of a failure that has arrived, or may have, until its end has. `effects` are those of a send's outcome. */
+/**
+ * Records the receiver of a failure that was or may have been delivered, until the resolve is delivered. `effects` are those of a
+ * send's outcome.
+ */
 export function recordAlertedReceivers(state: CoreState, effects: readonly CoreEffect[], now: number): void {
   for (const note of effects.flatMap((it) => (it.kind === "note" ? it.note : []))) {
     if (note.kind !== "delivered" && note.kind !== "unknown") continue;
     const stream = state.delivery.streams.get(note.stream);
     if (stream === undefined) continue;
     if (isResolveMessage(note.message)) {
-      // An alert with several keys has as many ends in a row.
+      // An alert with several keys has one consecutive resolve for each key.
       if (note.kind === "delivered" && !isResolveMessage(stream.queue[0])) clearAlertedReceivers(stream);
     } else if (isFailureMessage(note.message)) {
       recordReceiver(
@@ -53,7 +56,7 @@ export function recordAlertedReceivers(state: CoreState, effects: readonly CoreE
   }
 }
 
-/** Copies each end that is being sent, for the former receivers of its stream. */
+/** Copies each resolve that is being sent, for the previous receivers of its stream. */
 export function resolvePreviousAlerts(state: CoreState, effects: readonly CoreEffect[], now: number): void {
   for (const { stream: key, message, rule } of effects.flatMap((it) => (it.kind === "send" ? (it.send.parts ?? it.send) : []))) {
     const stream = state.delivery.streams.get(key);
@@ -63,8 +66,8 @@ export function resolvePreviousAlerts(state: CoreState, effects: readonly CoreEf
 }
 
 /**
- * 0.4.0 did not store who got a failure, and 0.5.0 stored only the overrides. So before a Notification changes, its present
- * receivers complete these records.
+ * 0.4.0 did not store the receiver of a failure, and 0.5.0 stored only the overrides. So before a Notification changes, these
+ * records are completed from its current receivers.
  */
 export function backfillAlertedReceivers({ delivery }: CoreState, now: number): void {
   for (const stream of delivery.streams.values()) {
@@ -94,13 +97,13 @@ interface SentFailure extends Pick<HeadMessage, "stream" | "rule"> {
 }
 
 function recordReceiver(delivery: DeliveryState, { stream, rule, secretsHash }: SentFailure, now: number): void {
-  // A failed status stays true of its commit, so it waits for no end.
+  // A failed status remains correct for its commit, so it needs no resolve.
   if (!isWebhook(rule.config) || rule.config.perCommit === true) return;
   addAlertedReceiver(stream, describeReceiver(stream, rule, secretsHash));
   markUnsaved(delivery, stream, { isUrgent: false, now });
 }
 
-/** The present receiver stays in `alerted` until it has the end, because it can be replaced before a retry. */
+/** The current receiver stays in `alerted` until it has received the resolve, because it can be replaced before a retry. */
 function copyResolves(state: CoreState, part: HeadMessage, now: number): void {
   const { stream, rule } = part;
   const currentLevels = getReceiverLevelsKey(buildAlertedReceiver(rule, stream.identity));
@@ -111,7 +114,7 @@ function copyResolves(state: CoreState, part: HeadMessage, now: number): void {
     if (previous === undefined || isSameReceiver(previous.config, rule.config)) kept.push(receiver);
     else if (!served.some((it) => isSameReceiver(it.config, previous.config))) {
       served.push(previous);
-      // No hash is "", so values that are not known count as changed.
+      // A hash is never "", so unknown values count as changed.
       const secretsHash = isEdited && hasMovedSecret(previous, rule) ? (receiver.secretsHash ?? "") : undefined;
       enqueueCopies(state.delivery, { ...part, rule: { ...previous, secretsHash }, receiver }, now);
     }
@@ -119,7 +122,7 @@ function copyResolves(state: CoreState, part: HeadMessage, now: number): void {
   clearAlertedReceivers(stream, kept);
 }
 
-/** True if the destination has got another URL and kept a Secret, which may hold the new receiver's token by now. */
+/** True if the destination has a new URL but the same Secret, which may now hold the new receiver's token. */
 function hasMovedSecret({ config: previous }: Rule, { config: current }: Rule): boolean {
   if (
     !isWebhook(previous) ||
@@ -139,7 +142,7 @@ function enqueueCopies(state: DeliveryState, copy: ResolveCopy, now: number): vo
   const { stream, rule, receiver } = copy;
   const firstOther = stream.queue.findIndex((it) => !isResolveMessage(it));
   for (const resolve of stream.queue.slice(0, firstOther === -1 ? 1 + escalationsMax : firstOther)) {
-    // A chat gets each end. A pager that was replaced by it still waits for the last member of a shared alert.
+    // A chat gets every resolve. A pager that the chat has replaced still waits for the last member of a shared alert.
     const successor = isPager(rule.config) ? findAlertSuccessor(state, { stream, message: resolve }) : undefined;
     const event = selectResolveEvent(rule, resolve);
     if (successor !== undefined) transferReceivers(state, { receivers: [receiver], successor }, now);
@@ -152,7 +155,7 @@ function enqueueCopies(state: DeliveryState, copy: ResolveCopy, now: number): vo
   }
 }
 
-/** If a new version ends the failure, a receiver that asks only for recoveries gets AppRecovered. */
+/** If a new version fixes the failure, a receiver that subscribes only to recoveries gets AppRecovered. */
 function selectResolveEvent({ events }: Rule, { event }: Message): Message["event"] | undefined {
   const isFix = event === "AppDeployed" || event === "AppRolledBack";
   return [event, ...(isFix ? (["AppRecovered"] as const) : [])].find((it) => events.has(it));
@@ -164,12 +167,12 @@ function openCleanupStream(state: DeliveryState, { stream, rule, receiver }: Res
   const identity = toAlertCleanupIdentity(stream.identity, getAlertedReceiverKey(receiver));
   const existing = state.streams.get(toStreamKey(identity));
   const cleanup = existing ?? newStream(identity);
-  // Both streams are in one Delivery, so the write that forgets the receiver also stores its copy.
+  // Both streams are in one Delivery, so the write that removes the receiver also stores its copy.
   if (existing === undefined) addStream(state, cleanup, delivery);
   attachRule(cleanup, rule);
   addAlertedReceiver(cleanup, withSecretsHash(receiver, rule.secretsHash));
   adoptThread(cleanup, { thread: receiver.thread ?? null });
-  // A vacant stream sends its queue, and is then forgotten.
+  // A "vacant" stream sends its queue, and is then deleted.
   markOrphaned(cleanup, "vacant", now);
   return cleanup;
 }

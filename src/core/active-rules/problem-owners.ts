@@ -42,7 +42,7 @@ export function routeProblems(
     .map((it) => ({ ...it, notification: findLowestOverride(state, it.notification, gitRepo) }));
 }
 
-/** Takes the warnings that `routeProblems` has left for GitRepos. */
+/** Takes the warnings that `routeProblems` has queued for GitRepos. */
 export function takeGitRepoWarnings({ notifications, inventory }: CoreState): CoreEffect[] {
   return [...notifications.warnings].flatMap(([uid, waiting]) => {
     if (inventory.view(uid) !== null) return waiting.due.splice(0).map((warning): CoreEffect => ({ kind: "warn", warning }));
@@ -67,9 +67,9 @@ export function findLowestOverride(
 type ShownStream = Pick<StreamState, "identity" | "rule" | "conditionError">;
 
 /**
- * The Notifications whose statuses show a stream's errors. These are the one that has the destination, and the override that has
- * written what failed. But a tenant and the platform never both see an error: the tenant sees it if it has made the request its
- * own (`inheritsNoSecret`), or if its `when` has failed. The text of any other can quote the platform's receiver.
+ * The Notifications whose statuses show a stream's errors: the one that defines the destination, and the override that configured
+ * what failed. But a tenant and the platform never both see an error. The tenant sees it if it has changed the request
+ * (`inheritsNoSecret`), or if its `when` has failed. Any other error text can quote the platform's receiver.
  */
 export function listShowingNotifications({ identity, rule, conditionError }: ShownStream): readonly NotificationIdentity[] {
   if (rule?.levels === undefined) return [identity.notification];

@@ -8,10 +8,10 @@ import { type CoreState, recheckRules, getStageResolver } from "../state/core-st
 import { isRuleForStream } from "../state/rule-for-deleted-git-repo.ts";
 import { type StageResolver, addStageTargets } from "../state/stage-resolver.ts";
 
-// A history is kept for each stage that the clusters give, as if `targets` listed those stages. Other destinations cannot be divided
-// like this, because their receivers know a stream by its name, such as the context of a status.
+// A history is kept for each stage that is derived from the clusters, as if `targets` listed those stages. Other destinations
+// cannot be split like this, because their receivers identify a stream by its name, such as the context of a status.
 
-/** Replaces each history of the unnamed target by one for each stage. The view's GitRepo has the names of its apps. */
+/** Replaces each history of the unnamed target by one for each stage. The view's GitRepo must already have its app names. */
 export function splitHistoriesByStage(state: CoreState, view: GitRepoView, rules: readonly Rule[]): readonly Rule[] {
   return rules.flatMap((rule) => (rule.target === "" && isHistoryRule(rule) ? splitByStage(state, view, rule) : rule));
 }
@@ -22,10 +22,10 @@ function splitByStage(state: CoreState, view: GitRepoView, rule: Rule): readonly
   const kept = listHistoryTargets(state, view.gitRepo, rule);
   const stages = [...resolver.clusterStages, ...findEmptiedStages(kept, resolver)].sort(compareStageNames);
 
-  // An undivided history that exists goes on for as long as all its clusters have one stage.
+  // An existing unsplit history continues as long as all its clusters have the same stage.
   const hasOneStage = resolver.onlyStage !== undefined && stages.length === 1 && rule.targets.targets.length === 1;
   if (hasOneStage && kept.includes("")) return [rule];
-  // A new GitRepo has no clusters yet. If they may bring stages, an undivided history would end a moment after it began.
+  // A new GitRepo has no clusters yet. If they may have stages, an unsplit history would end right after it began.
   const isNew = kept.length === 0 && view.bundleDeployments.size === 0;
   const awaitsStages = isNew && [...resolver.listNamespaceStages()].some((it) => it !== "");
   if (stages.length === 0 && !awaitsStages) return [rule];
@@ -40,7 +40,7 @@ function findEmptiedStages(kept: readonly string[], resolver: StageResolver): re
   return kept.filter((it) => it !== "" && !resolver.clusterStages.includes(it) && resolver.listNamespaceStages().has(it));
 }
 
-/** The stages for which the rule's destination keeps a history of the GitRepo now. "" stands for an undivided history. */
+/** The stages for which the rule's destination currently keeps a history of the GitRepo. "" stands for an unsplit history. */
 function listHistoryTargets({ delivery }: CoreState, { namespace, name }: GitRepoRecord, rule: Rule): readonly string[] {
   const isNamedInNotification = (target: string) => target !== "" && rule.targets.targets.some((it) => it.name === target);
   return listStreamsByName(delivery, `${namespace}/${name}`)
@@ -50,7 +50,10 @@ function listHistoryTargets({ delivery }: CoreState, { namespace, name }: GitRep
     .filter((target) => !isNamedInNotification(target));
 }
 
-/** Remembers the stages of the GitRepo's histories. If they have changed, its streams are checked, so that those of former stages end. */
+/**
+ * Records the stages of the GitRepo's histories. If they have changed, its streams are checked, so that those of previous stages
+ * end.
+ */
 export function recordStageHistories(state: CoreState, gitRepo: GitRepoRecord, rules: readonly Rule[]): void {
   const stageRules = rules.filter((it) => it.targets.configured !== undefined);
   const stages = stageRules.map((it) => `${it.target}\n`).join("");

@@ -12,8 +12,8 @@ import { type CoreState, getStageResolver } from "../state/core-state.ts";
 import { getFamilyName } from "../notification/resolving/chains.ts";
 
 /**
- * Returns a function that compares a Notification's filters with the stages of the GitRepos that its family reports. It is for one
- * report, and costs O(their bundles) once for each family that names a stage.
+ * Returns a function that compares a Notification's filters with the stages of the GitRepos that its family reports. Use it for
+ * only one round of status updates. It costs O(their bundles) once for each family whose filters mention a stage.
  */
 export function createStageWarningFinder(state: CoreState): (own: Notification) => readonly Problem[] {
   const gitRepos = [...state.inventory.gitRepos()];
@@ -31,11 +31,11 @@ export function createStageWarningFinder(state: CoreState): (own: Notification) 
   };
 }
 
-/** null if the family reports no GitRepo yet, and so misses nothing. */
+/** null if the family reports no GitRepo yet, so that its filters cannot miss a stage. */
 function collectKnownStages(state: CoreState, own: Notification, gitRepos: readonly GitRepoRecord[]): KnownStages | null {
   const found = listReportedStages(state, own, gitRepos);
   if (found.length === 0) return null;
-  // The status of a ClusterNotification may have readers in many tenants, so it has no name that a tenant has chosen.
+  // The status of a ClusterNotification may have readers in many tenants, so it omits names that a tenant has chosen.
   const isVisible = (namespace: string) => namespace === own.identity.namespace || isPlatformNamespace(namespace);
   const visible = new Set(found.flatMap((it) => (isVisible(it.namespace) ? it.stages.map(({ name }) => name) : [])));
   return {

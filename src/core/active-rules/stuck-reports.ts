@@ -22,8 +22,8 @@ export const stuckCauses = ["history", "order", "storage", "writeBudget", "recei
 /** A report is stuck once it has waited this long. A shorter wait is normal. */
 const overdueMs = 120_000;
 /**
- * A wait for git history counts as stuck sooner if the host gave an error. No write is tried during that wait, so nothing else
- * would show a wrong token or address.
+ * A wait for git history counts as stuck sooner if the host returned an error. No write is attempted during that wait, so nothing
+ * else would reveal a wrong token or address.
  */
 const overdueAfterErrorMs = 30_000;
 
@@ -40,12 +40,12 @@ export function updateStuckStreams(state: CoreState, now: number): void {
   waits.sinceMs = new Map();
   waits.dueMs = Infinity;
   for (const stream of state.delivery.streams.values()) {
-    // A restored stream keeps its stored `stuck` until its GitRepo is judged.
+    // A restored stream keeps its stored `stuck` until its GitRepo is evaluated.
     if (stream.rule === null && stream.orphanedFor === "") continue;
     const wait = findWait(state, stream, now);
     let stuck: Wait | undefined;
     if (wait !== null) {
-      // A wait goes on through newer messages and other causes, until the stream delivers something or gets another repository.
+      // A wait continues across newer messages and other causes, until the stream delivers something or its repository changes.
       const key = `${stream.key} ${parseRepositoryKey(stream.repo)}`;
       const earlierMs = before.get(key) ?? stream.stuck?.sinceMs ?? Infinity;
       const sinceMs = Math.min(wait.sinceMs, earlierMs > stream.lastSentMs ? earlierMs : Infinity);
@@ -61,12 +61,12 @@ export function updateStuckStreams(state: CoreState, now: number): void {
   }
 }
 
-/** True if the stream has a message to send, or is overdue in making one. */
+/** True if the stream has a message to send, or is overdue in creating one. */
 export function hasOutstandingReport(stream: StreamState): boolean {
   return hasPendingMessages(stream) || stream.stuck !== undefined;
 }
 
-/** Remembers why a question about history got no usable answer, for the streams that wait for it. */
+/** Records why a git query got no usable result, for the streams that wait for it. */
 export function recordGitError({ waits }: CoreState, { query, answer }: { query: GitQuery; answer: GitQueryResult }): void {
   const isError = answer.kind === "unavailable" || answer.kind === "noRepository";
   if (isRoutineQuery(query) || (!isError && answer.kind !== "commitNotKnown")) return;
@@ -80,7 +80,7 @@ function getGitError(state: CoreState, { identity, rule, repo }: StreamState): s
   return state.waits.gitErrors.get(`${tenant} ${parseRepositoryKey(repo)}`);
 }
 
-/** What the stream's next report waits for; null if the stream has nothing to report, or is meant to be silent. */
+/** What the stream's next report waits for; null if the stream has nothing to report, or is not supposed to send. */
 function findWait(state: CoreState, stream: StreamState, now: number): Wait | null {
   const { rule, awaitsGitSinceMs, awaitsDetailsSinceMs, staleCommit, orphanedFor } = stream;
   if (rule === null || !canStreamFail(stream)) return null;

@@ -6,8 +6,8 @@ import { mayBeOnTarget } from "../verdict/bundles/target-bundles.ts";
 import { type AppHealth, type Severity, getBlockingFailure } from "./health.ts";
 
 // Decides which alerts should be open, for both the app events and the gauge of failing apps. An alert opens when its app fails.
-// It ends only when the app was seen healthy or has left the target. A fix that is on its way, or an offline cluster, ends
-// nothing.
+// It is resolved only when the app was observed healthy or has left the target. A fix that is still rolling out, or an offline
+// cluster, does not resolve it.
 
 export interface Alert {
   readonly harm: Severity;
@@ -22,7 +22,7 @@ interface AlertInputs {
   readonly timer: WakeTimer;
 }
 
-/** The alert that should be open for an app on its target. `open` is the alert that has been open until now. */
+/** The alert that should be open for an app on its target. `open` is the currently open alert. */
 export function computeDesiredAlert(open: Alert | undefined, inputs: AlertInputs): Alert | undefined {
   const { bundle, health } = inputs;
   if (health.kind !== "failed") return open === undefined || isSeenHealthy(open, inputs) ? undefined : open;
@@ -38,7 +38,7 @@ export function computeDesiredAlert(open: Alert | undefined, inputs: AlertInputs
 /** True once the app is healthy on the clusters where it failed, even if other clusters still wait for the fix. */
 function isSeenHealthy(open: Alert, { bundle, health, settleMs, timer }: AlertInputs): boolean {
   const clusters = bundle.clusters();
-  // Under `maxOffline`, an app can be ready while the cluster that failed is offline. That is no recovery.
+  // Under `maxOffline`, an app can be ready while the cluster that failed is offline. That is not a recovery.
   if (health.kind === "ready")
     return open.clusters === undefined || clusters.every((it) => it.status !== "offline" || !hasFailedOn(it, open));
   if (!bundle.isOnTarget || (open.clusters === undefined && !bundle.isKnown)) return false;
@@ -53,13 +53,16 @@ export function hasFailedOn({ key }: BundleOnCluster, { clusters }: Alert): bool
   return clusters?.includes(toShortHash(key)) !== false;
 }
 
-/** True if the alert of the whole GitRepo should be open. It ends once Fleet has written a commit and passed it on. */
+/**
+ * True if the alert of the whole GitRepo should be open. It is resolved once Fleet has written a commit's Bundles and its
+ * controller has processed them.
+ */
 export function isBlocked(rollout: Rollout, wasBlocked: boolean): boolean {
   const { isWritten = false, awaitsController = false } = rollout.targetBundles ?? {};
   return getBlockingFailure(rollout) !== null || (wasBlocked && (!isWritten || awaitsController));
 }
 
-/** True if the bundle is no longer on the target, and Fleet has finished taking it away. */
+/** True if the bundle is no longer on the target, and Fleet has finished removing it. */
 export function hasLeftTarget(name: string, { targetBundles, phase }: Rollout): boolean {
   if (targetBundles === undefined) return false;
   const { byName, leaving, isWritten } = targetBundles;

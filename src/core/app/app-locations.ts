@@ -3,7 +3,7 @@ import { compareStageNames } from "../fleet/stage-names.ts";
 import { limits } from "../limits.ts";
 import type { NamedApp, NamedApps, NamedLocation, PartOfStage, StageVersion } from "../verdict/bundles/named-apps.ts";
 
-/** A whole stage, or some clusters that have one stage or none, and run the same content. */
+/** A whole stage, or some clusters that run the same content and have the same stage or none. */
 export interface ClusterSubset {
   readonly stage: string;
   /** Empty for a whole stage. */
@@ -12,12 +12,12 @@ export interface ClusterSubset {
   readonly among?: { readonly app: string; readonly total: number } | undefined;
 }
 
-/** One app as it is on one site. */
+/** The state of one app on one subset of clusters. */
 export interface AppOnSubset extends ClusterSubset {
   readonly app: NamedApp;
 }
 
-/** A stage counts as a whole only if the sites of each app add up to all of that app's clusters there. */
+/** A stage counts as whole only if the subsets of each app add up to all of that app's clusters there. */
 export function summarizeLocations(subsets: readonly ClusterSubset[]): NamedLocation {
   const byStage = Map.groupBy(subsets, (it) => it.stage);
   const stages = [...byStage.keys()].filter(Boolean).sort(compareStageNames);
@@ -33,7 +33,7 @@ export function summarizeLocations(subsets: readonly ClusterSubset[]): NamedLoca
 
 type ClusterCount = Pick<NamedLocation, "count" | "clusters">;
 
-/** Counts each named cluster once. Clusters that were too many to name are taken to be different ones. */
+/** Counts each named cluster once. Clusters that were too many to name are assumed to be distinct. */
 function countClusters(all: readonly (ClusterSubset | ClusterCount)[]): ClusterCount {
   const names = [...new Set(all.flatMap((it) => it.clusters))];
   const count = all.reduce((sum, it) => sum + ("count" in it ? it.count - it.clusters.length : 0), names.length);
@@ -41,8 +41,8 @@ function countClusters(all: readonly (ClusterSubset | ClusterCount)[]): ClusterC
 }
 
 /**
- * Adds up the places that several GitRepos name for one app. undefined if one names a whole stage and another a part of it,
- * because the app has got or lost clusters in between.
+ * Merges the locations that several GitRepos report for one app. undefined if one reports a whole stage and another a part of it,
+ * because the app has then gained or lost clusters in between.
  */
 export function mergeLocations(all: readonly NamedLocation[]): NamedLocation | undefined {
   const stages = all.flatMap((it) => it.stages);
@@ -59,7 +59,7 @@ export function mergeLocations(all: readonly NamedLocation[]): NamedLocation | u
   return { stages: [...new Set(stages)].sort(compareStageNames), ...countClusters(all), ...(partly.length > 0 && { partly }) };
 }
 
-/** Names an app once for all its sites, with the version that it has on them. `apps` is never empty. */
+/** Merges an app's subsets into one entry, with the version that it has on them. `apps` is never empty. */
 export function mergeAppSubsets(apps: readonly AppOnSubset[]): NamedApp {
   const [{ app }] = apps as [AppOnSubset];
   const { version: _version, before: _before, of: _of, isSetInValues: _isSetInValues, keepsVersion: _keeps, ...rest } = app;
@@ -81,7 +81,7 @@ export function mergeAppSubsets(apps: readonly AppOnSubset[]): NamedApp {
   return byStage.length > 0 && apps.every((it) => it.stage !== "") ? { ...bare, byStage } : bare;
 }
 
-/** The former version is named only if all sites had it. */
+/** The previous version is included only if all subsets had it. */
 function toStageVersion(same: readonly AppOnSubset[]): StageVersion {
   const [{ app }] = same as [AppOnSubset];
   const { version, before, of } = app;
@@ -94,7 +94,7 @@ function toStageVersion(same: readonly AppOnSubset[]): StageVersion {
   };
 }
 
-/** Adds where the apps are. `subsets` are those of all the message's apps, and `getSubsets` gives those of one. */
+/** Adds where the apps run. `subsets` are those of all the message's apps, and `getSubsets` returns those of one app. */
 export function addLocations(
   named: NamedApps,
   { subsets, getSubsets }: { subsets: readonly ClusterSubset[]; getSubsets: (app: NamedApp) => readonly ClusterSubset[] },

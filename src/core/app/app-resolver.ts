@@ -20,7 +20,7 @@ import { getGitRepoApp, computeAppNames } from "./name.ts";
  * | which changes were its own?       | changes.ts                                                         |
  */
 
-/** What filters and templates read of an app. All texts are untrusted. */
+/** The fields of an app that filters and templates can read. All strings are untrusted. */
 export interface AppIdentity extends AppName {
   /** The Bundle's name, which is unique in its GitRepo, or else `wholeGitRepo`. */
   readonly bundle: string;
@@ -28,22 +28,22 @@ export interface AppIdentity extends AppName {
   readonly labels?: Readonly<Record<string, string>> | undefined;
 }
 
-/** The apps of one GitRepo, as one stream reads them. */
+/** Resolves the app names of one GitRepo's bundles, for one stream. */
 export interface AppResolver {
-  /** The GitRepo taken as one app. */
+  /** The name of the whole GitRepo, treated as one app. */
   readonly whole: AppName;
   /** True if the GitRepo has only ever had one bundle, or has the label `signalman.dev/app`. Its bundles then share versions. */
   readonly isOneApp: boolean;
-  /** True if this is the name that a new folder's Bundle would have, and Fleet has not made it. */
+  /** True if this is the name that a new folder's Bundle would have, and Fleet has not created it. */
   readonly isNotCreated: (bundle: string) => boolean;
-  /** A bundle's app, with a `stage` only if that is not the GitRepo's. `previous` is what a removed bundle was last called. */
+  /** A bundle's app. `stage` is set only if it differs from the GitRepo's. `previous` is the last name of a removed bundle. */
   readonly getName: (bundle: string, previous?: AppName) => AppName;
-  /** Like `getName`, but each bundle has a name of its own even if the GitRepo has the label `signalman.dev/app`. */
+  /** Like `getName`, but each bundle has its own name even if the GitRepo has the label `signalman.dev/app`. */
   readonly getOwnName: (bundle: string, previous?: AppName) => AppName;
   readonly getIdentity: (bundle: Pick<BundleRecord, "name" | "releaseNamespace" | "labels">) => AppIdentity;
 }
 
-/** The apps of the rollout's GitRepo. A bundle's name is looked up only when a caller asks for it. */
+/** The resolver for the rollout's GitRepo. Bundle names are looked up lazily. */
 export function createAppResolver(
   rollout: Rollout,
   ledger: Pick<Ledger, "hasHadSeveralBundles" | "truncatedFolders">,
@@ -52,7 +52,7 @@ export function createAppResolver(
   const { app: whole, bundleApps } = isNamed(gitRepo) ? gitRepo : computeNamesFromRollout(rollout, ledger);
   const isLabelled = readStageLabels(gitRepo)?.app !== undefined;
   const isDivided = bundleApps.hasSeveralBundles || ledger.hasHadSeveralBundles === true;
-  // `bundleApps` was computed before this ledger read the commit's files, so it lacks the new folders until the next pass.
+  // `bundleApps` was computed before this ledger read the commit's files, so it misses the new folders until the next evaluation.
   const newFolders = (ledger.truncatedFolders ?? []).filter((it) => !bundleApps.cutFolders.includes(it));
   const isNotCreated = (bundle: string) => {
     const createdBundles = rollout.applied ? [] : [...(rollout.targetBundles?.byName.keys() ?? [])];
@@ -72,7 +72,7 @@ export function createAppResolver(
   return { whole, isOneApp: isLabelled || !isDivided, isNotCreated, getName, getOwnName, getIdentity };
 }
 
-/** The app of a Bundle that exists, with the stage that its own name or its GitRepo gives it. */
+/** The app of an existing Bundle, with the stage from its own name or from its GitRepo. */
 export function getBundleApp(gitRepo: GitRepoRecord, bundle: string): AppName {
   const whole = getGitRepoApp(gitRepo);
   const { name, stage = whole.stage } = gitRepo.bundleApps?.byName.get(bundle) ?? whole;
@@ -84,7 +84,8 @@ function isNamed(gitRepo: GitRepoRecord): gitRepo is GitRepoRecord & { app: AppN
 }
 
 /**
- * Names the apps from the rollout alone. The state has no names for a group of GitRepos, or for a rollout judged by a command.
+ * Computes the app names from the rollout alone. The state has no names for a group of GitRepos, or for a rollout that a CLI
+ * command evaluates.
  */
 function computeNamesFromRollout(
   { gitRepo, targetBundles }: Rollout,

@@ -28,8 +28,8 @@ export function createVersionFinder(sources: Sources): (facts: BundleFacts) => r
 }
 
 /**
- * Marks tags as set in Helm values. A diff often shows a tag without its image's name. The chart supplies that name if there is
- * only one tag, because the chart does not say which of several tags it reads.
+ * Marks tags as set in Helm values. A diff often shows a tag without its image's name. The chart supplies that name only if there
+ * is a single tag, because it is unknown which of several tags the chart reads.
  */
 export function markSetInValues<Image extends Pick<Version, "name">>(images: readonly Image[], bundle: string, rollout: Rollout) {
   const record = images.length === 1 ? rollout.targetBundles?.byName.get(bundle)?.record : undefined;
@@ -63,7 +63,10 @@ export function listValueTags({ rollout, ledger }: Sources): readonly BundleTags
   return isKnown ? computeBundleTags(ledger.tags, rollout) : [];
 }
 
-/** True if Fleet's objects show the whole commit on this target, which can be ready while another lacks a BundleDeployment. */
+/**
+ * True if Fleet's objects show the whole commit on this target. The target can be ready while another one is missing a
+ * BundleDeployment.
+ */
 export function isCommitFullyShown({ targetBundles, phase }: Rollout): boolean {
   return targetBundles?.isComplete === true || phase === "ready";
 }

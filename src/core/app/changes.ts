@@ -36,15 +36,15 @@ export function findChangesToBundles({ entries }: Ledger, bundles: readonly stri
   return entries.filter((it) => it.bundles?.some((name) => bundles.includes(name)) !== false);
 }
 
-/** The entries that are blamed for the failure of this very bundle. */
+/** The entries that are blamed for the failure of this specific bundle. */
 export function findFailedChanges({ entries }: Ledger, bundle: string): readonly Entry[] {
   return entries.filter((it) => it.state.status === "failed" && it.bundles?.includes(bundle));
 }
 
 /**
- * Selects the changes that a message about a failing app cites. It decides no blame: `markCulpritsFailed` has done that, for
- * comments and statuses too. A change that failed before the app last ran, or in an earlier rollout than another culprit, is left
- * out. `changes` are those of the bundle, oldest first.
+ * Selects the changes that a message about a failing app cites. It does not assign blame: `markCulpritsFailed` has done that,
+ * also for comments and statuses. A change is omitted if it failed before the app last ran, or in an earlier rollout than another
+ * culprit. `changes` are those of the bundle, oldest first.
  */
 export function findCulprits(changes: readonly Entry[], bundle: TargetBundle): readonly Entry[] {
   const exposed = changes.filter((it) => isExposed(it, bundle));

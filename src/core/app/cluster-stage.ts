@@ -4,7 +4,7 @@ import { unnamedStage } from "../verdict/empty-values.ts";
 import { readStageLabels } from "./labels.ts";
 import type { ClusterStage } from "./stage.ts";
 
-/** A Notification's target that has the cluster. */
+/** A Notification's target that matches the cluster. */
 export interface MatchingTarget {
   readonly name: string;
   /** True if the Notification is in a tenant's namespace. */
@@ -13,26 +13,25 @@ export interface MatchingTarget {
 
 type NamedCluster = Pick<ClusterRecord, "labels" | "displayName">;
 
-/** Something that speaks of a cluster's stage: a label's value, a target's name, or the cluster's own name. Untrusted. */
+/** Evidence of a cluster's stage: a label's value, a target's name, or the cluster's own name. Untrusted. */
 export type StageHint = { readonly text: string } & (
   | { readonly kind: "label"; readonly key: string }
   | { readonly kind: "target" | "name" }
 );
 
-/** The labels in which teams name a cluster's stage, also after a prefix such as `example.com/`. The first comes first. */
+/** The labels that teams use for a cluster's stage, in order of precedence. A prefix such as `example.com/` is allowed. */
 const stageKeys = [/(?:^|\/)env$/i, /(?:^|\/)environment$/i, /(?:^|\/)stage$/i];
-/** Labels that say what a cluster is for. Others do not count: a cluster with `team: qa` may be that team's production. */
+/** Labels that describe a cluster's purpose. Others are ignored: a cluster with `team: qa` may be that team's production. */
 const purposeKey = /(?:^|\/)(?:cluster[-_.]?)?(?:role|tier|site|type|purpose|env|environment|stage)$/i;
 
 /**
  * The stage of a cluster. Its name is the first of these:
- *
  * 1. the label `signalman.dev/stage`
- * 2. a usual name: of the platform's targets, then in a label such as `env`, then of a tenant's targets. Production comes first.
+ * 2. a well-known stage name: from the platform's targets, then from a label such as `env`, then from a tenant's targets.
+ * Production takes precedence.
  * 3. any other target
- * 4. if it has no label such as `env`: a stage that a label such as `role`, or its display name, plainly names.
- *
- * Every reader gets this answer. So a tenant's target can say that a cluster is production, but never that it is not.
+ * 4. if it has no label such as `env`: an unambiguous stage name in a label such as `role`, or in its display name.
+ * The result is shared by all consumers. So a tenant's target can mark a cluster as production, but never as non-production.
  */
 export function resolveClusterStage(cluster: NamedCluster, targets: readonly MatchingTarget[]): ClusterStage {
   const ownLabel = readStageLabels(cluster)?.stage ?? "";
@@ -48,7 +47,7 @@ export function resolveClusterStage(cluster: NamedCluster, targets: readonly Mat
   return { name, isProduction: trusted.length > 0 ? false : undefined };
 }
 
-/** What has decided whether the cluster is production; null if nothing speaks of its stage. */
+/** The hint that decided whether the cluster is production; null if there is no hint about its stage. */
 export function findDecidingHint(cluster: NamedCluster, targets: readonly MatchingTarget[]): StageHint | null {
   const { name, isProduction, isGuess } = resolveClusterStage(cluster, targets);
   if (isGuess === true) return findWeakHints(cluster).find((it) => detectStage(it.text) === name) ?? null;
@@ -75,8 +74,8 @@ function findMatchingLabels(pattern: RegExp, labels: ClusterRecord["labels"]): r
 }
 
 /**
- * A cluster's guessed stage for a bundle whose `matching` targets take it. A fleet.yaml comes last, because it only says which
- * values a cluster gets, and a cluster for tests may get those of production.
+ * Refines a cluster's guessed stage with the bundle's Fleet targets that match the cluster. A fleet.yaml has the lowest
+ * precedence, because it only selects a cluster's values, and a test cluster may use production's values.
  */
 export function applyFleetTargets(guess: ClusterStage, matching: readonly StageTarget[]): ClusterStage {
   const found = chooseGuess([guess.name, ...matching.filter((it) => !it.isCustomization).map((it) => it.stage)]);

@@ -5,9 +5,9 @@ import type { EvaluationTiming } from "../verdict/scope.ts";
 import { type Alert, hasFailedOn } from "./alert.ts";
 import { isOnlyEdited } from "./health.ts";
 
-// Decides when a failure has become worse behind its open alert, for both the app events and the gauge of failing apps.
+// Decides whether a failure has become worse while its alert is open, for both the app events and the gauge of failing apps.
 
-/** How far a failure is known to reach. Both fields are absent in what an earlier version stored. */
+/** The known size of a failure. Both fields are absent in records that an earlier release stored. */
 export interface FailureExtent {
   /** The number of clusters that were last counted, without those that have recovered since. */
   readonly clusterCount?: number | undefined;
@@ -15,7 +15,7 @@ export interface FailureExtent {
   readonly hasOutage?: boolean | undefined;
 }
 
-/** An app whose alert is `due`. */
+/** A failing app. `due` is the alert that should be open for it. */
 interface OpenFailure {
   readonly bundle: TargetBundle;
   readonly due: Alert;
@@ -43,15 +43,15 @@ export function hasFailureWorsened(known: FailureExtent, failing: OpenFailure): 
   return hasSpread(known, bundle, countFailedClusters(bundle, due)) || hasNewOutage(known, failing);
 }
 
-/** An outage that keeps getting worse calls somebody again only this often. */
+/** The maximum number of additional pages for an outage that keeps getting worse. */
 export const escalationsMax = 3;
 
-/** The number of an alert's further calls, once the outage has become worse again. */
+/** The alert's number of additional pages after the outage has become worse again. */
 export function incrementEscalations(escalations = 0): number {
   return Math.min(escalations + 1, escalationsMax);
 }
 
-/** Up to this number, each further cluster is news. */
+/** Up to this number, each additional failed cluster is reported. */
 const fewClusters = 4;
 
 /** Beyond a few clusters, their number must double or reach all. So a spread over 1,000 clusters costs a dozen messages. */
@@ -59,14 +59,14 @@ export function hasSpread({ clusterCount: before = Infinity }: FailureExtent, bu
   return count > before && (before < fewClusters || count >= 2 * before || count === bundle.clusterCount);
 }
 
-/** An outage gets the grace of an error, so that a Pod which only restarts is no news. */
+/** An outage gets the error grace period, so that a Pod restart is not reported. */
 function hasNewOutage({ hasOutage }: FailureExtent, { bundle, due, timing, timer }: OpenFailure): boolean {
   if (hasOutage !== false || due.harm !== "down") return false;
   const graceMs = Math.max(timing.errorGraceMs, limits.errorGraceMinMs);
   return bundle.clusters().some((it) => showsOutage(it) && timer.hasPassed(it.outage.sinceMs + graceMs));
 }
 
-/** The known extent without what has been well for a while, so that its return is news. */
+/** Removes from the known extent what has been healthy for a while, so that a new failure there is reported. */
 export function shrinkExtent(
   { clusterCount = Infinity, hasOutage }: FailureExtent,
   { bundle, due, timing, timer }: OpenFailure,
@@ -92,7 +92,7 @@ function countFailedClusters(bundle: TargetBundle, due: Alert): number {
   return bundle.clusters().filter((it) => hasFailed(it) || isOfflineAfterFailure(it, due)).length;
 }
 
-/** Silence is no recovery. */
+/** A cluster that goes offline has not recovered. */
 function isOfflineAfterFailure(cluster: BundleOnCluster, due: Alert): boolean {
   return cluster.status === "offline" && (due.clusters === undefined ? cluster.outage.isOn : hasFailedOn(cluster, due));
 }

@@ -11,22 +11,22 @@ import type { EvaluationTiming } from "../verdict/scope.ts";
 import { type FailureExtent, incrementEscalations, computeExtent, hasFailureWorsened, shrinkExtent } from "./extent.ts";
 
 /**
- * An alert of one app in one stage, as the gauge shows it. Its names stay as they were when it opened: to Prometheus, a series with
- * another label would be another alert. If its target or stage is called otherwise meanwhile, it follows its clusters. But if
- * those have become production, a new series replaces it, because no route for production has seen it.
+ * An alert of one app in one stage, as a series of the gauge. Its labels do not change after it opens, because Prometheus treats
+ * a series with another label as another alert. If its target or stage is renamed, the series stays with its clusters. But if
+ * those have become production, a new series replaces it, because no production route has received it.
  */
 export interface FailingApp extends Alert, FailureExtent, Pick<AppIdentity, "bundle" | "name" | "namespace"> {
   readonly target: string;
   readonly stage: string;
-  /** Absent in a series that an earlier version opened, which must not gain a label. */
+  /** Absent in a series that an earlier release opened, which must not gain a label. */
   readonly isProduction?: boolean | undefined;
   /** See `identifyBlocker`. */
   readonly blockedBy?: string | undefined;
-  /** How often the outage has become worse, by `incrementEscalations`. Absent if never. */
+  /** How often the outage has become worse (`incrementEscalations`). Absent if never. */
   readonly escalations?: number | undefined;
 }
 
-/** The verdict on one target, or on one of the stages that its clusters give. */
+/** The verdict on one target, or on one of the stages of its clusters. */
 export interface StageVerdict {
   readonly target: string;
   readonly rollout: Rollout;
@@ -36,18 +36,18 @@ export interface StageVerdict {
 }
 
 interface GaugeInputs {
-  /** They have all clusters of one GitRepo. Never empty. */
+  /** Together they cover all clusters of one GitRepo. Never empty. */
   readonly stageVerdicts: readonly StageVerdict[];
   readonly apps: AppResolver;
   readonly timer: WakeTimer;
 }
 
-/** One bundle in one place. */
+/** One bundle in one target or stage. */
 interface BundleInstance extends StageVerdict {
   readonly bundle: TargetBundle;
 }
 
-/** The alerts of a GitRepo that should be open. `open` are the alerts that have been open until now. */
+/** The alerts of a GitRepo that should be open. `open` are the currently open alerts. */
 export function computeFailingApps(open: readonly FailingApp[], inputs: GaugeInputs): readonly FailingApp[] {
   const openByBundle = Map.groupBy(open, (it) => it.bundle);
   const failed = inputs.stageVerdicts.flatMap(({ rollout, isOccupied }) =>
@@ -69,7 +69,7 @@ function computeBlockedSeries(open: readonly FailingApp[], { stageVerdicts, apps
     ({ rollout }) => rollout.stages?.all.some((it) => it.isProduction) === true && isBlocked(rollout, false),
   );
   const kept = hasProduction && open.every((it) => it.isProduction === false) ? [] : open.filter(isStillBlocked);
-  // Series whose targets are gone may stand for any stage.
+  // A series whose target no longer exists may represent any stage.
   if (!kept.every(hasTarget)) return kept;
   const opened = stageVerdicts.flatMap(({ target, rollout, isOccupied }) => {
     if (!isOccupied || !isBlocked(rollout, false) || kept.some((it) => it.target === target)) return [];
@@ -97,7 +97,7 @@ function computeBundleSeries(
     const bundle = stageVerdict.rollout.targetBundles?.byName.get(name);
     return bundle === undefined || hasLeftTarget(name, stageVerdict.rollout) ? [] : { ...stageVerdict, bundle };
   });
-  // Fleet may still be taking the bundle away.
+  // Fleet may still be removing the bundle.
   if (instances.length === 0) return stageVerdicts.every((it) => hasLeftTarget(name, it.rollout)) ? [] : open;
   const labelled = instances.map((instance) => ({ unit: instance, labels: buildSeriesLabels(instance, apps) }));
   const findHome = (it: FailingApp) =>
@@ -127,13 +127,16 @@ function computeBundleSeries(
 function buildSeriesLabels({ target, rollout, bundle }: BundleInstance, apps: AppResolver): Omit<FailingApp, keyof Alert> {
   const { bundle: name, namespace, ...app } = apps.getIdentity(bundle.record);
   const own = rollout.stages?.listForBundle(name) ?? [];
-  // A bundle that has no cluster yet is in the stage of its place, unless it has a stage of its own.
+  // A bundle without clusters gets the stage of the verdict, unless it has its own stage.
   const clusterStages = rollout.stages?.all.filter((it) => it.isOfCluster && app.stage === undefined) ?? [];
   const stage: Stage = own.at(-1) ?? clusterStages.at(-1) ?? resolveStage({ target, named: app.stage });
   return { bundle: name, name: app.name, namespace, target, stage: stage.name, isProduction: stage.isProduction };
 }
 
-/** True if the unit has the failure that the series stands for. One that is on no cluster stays in its `home`, if it has one. */
+/**
+ * True if the instance has the failure that the series represents. A failure without clusters belongs only to `home`, if that
+ * exists.
+ */
 function hasSeriesFailure(instance: BundleInstance, { clusters }: FailingApp, home = instance): boolean {
   const { bundle } = instance;
   if (clusters === undefined) return home === instance && bundle.failed !== undefined;
@@ -149,7 +152,7 @@ function computeInstanceAlert(
   return computeDesiredAlert(open, { bundle, health: computeAppHealth(bundle, rollout), settleMs: timing.settleMs, timer });
 }
 
-/** The series with the alert that is due on its own unit. */
+/** Updates the series with the alert that should be open for its own instance. */
 function applyAlertToSeries(
   series: FailingApp,
   failing: BundleInstance & { readonly due: Alert; readonly timer: WakeTimer },
@@ -163,13 +166,16 @@ function applyAlertToSeries(
 }
 
 interface SeriesLocation {
-  /** The unit that has the series' target and stage now. */
+  /** The instance that currently has the series' target and stage. */
   readonly home: BundleInstance | undefined;
   readonly instances: readonly BundleInstance[];
   readonly timer: WakeTimer;
 }
 
-/** An open series as it should be now; undefined if it ends. It stays while it is due at home, or one of its clusters is ill. */
+/**
+ * The next state of an open series; undefined if it is resolved. It stays open while `home` needs an alert, or while one of its
+ * clusters is unhealthy.
+ */
 function updateSeries(series: FailingApp, { home, instances, timer }: SeriesLocation): FailingApp | undefined {
   const due = home && computeInstanceAlert(home, series, timer);
   if (home !== undefined && due !== undefined) return applyAlertToSeries(series, { ...home, due, timer });
@@ -183,11 +189,11 @@ function updateSeries(series: FailingApp, { home, instances, timer }: SeriesLoca
       .flatMap((it) => (isUnhealthy(it) ? [toShortHash(it.key)].filter((key) => own?.has(key) !== false) : []));
   });
   if (unhealthy.length > 0) return { ...series, clusters: unhealthy };
-  // An error of the Bundle itself is on no cluster.
+  // An error of the Bundle itself has no cluster.
   return own === undefined && others.some((it) => computeInstanceAlert(it, series, timer) !== undefined) ? series : undefined;
 }
 
-/** True if other series stand for all clusters on which the unit fails. */
+/** True if other series cover all clusters on which the instance fails. */
 function isCovered({ bundle }: BundleInstance, others: readonly FailingApp[]): boolean {
   const failed = bundle.clusters().filter((it) => it.status === "failed");
   const covered = new Set(others.flatMap((it) => it.clusters ?? []));

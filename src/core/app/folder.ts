@@ -3,16 +3,16 @@ import type { GitRepoRecord } from "../fleet/record.ts";
 import { findAppFolder, isStageParentFolder, isGenericFolder } from "../fleet/stage-names.ts";
 import { splitStageName } from "./stage.ts";
 
-// A Bundle has no field for its folder. Its name is the GitRepo's name and the folder's path, joined by hyphens. This file reads
-// the folder back from that name.
+// A Bundle has no field for its folder. Its name is the GitRepo's name and the folder's path, joined by hyphens. This file
+// recovers the folder from that name.
 
-/** Usual names of the folders above apps, and of the folders inside an app. Neither kind names an app. */
+/** Common names of the folders above apps, and of the folders inside an app. Neither is used as an app's name. */
 const outerFolders = /^(?:(?:apps|applications|bundles|charts|clusters|envs|environments)-)+/;
 const innerFolders = /^(?:app|base|charts?|configs?|crds?|deploy|deployment|helm|manifests|namespaces?|resources|secrets)$/;
 
 /**
  * Returns a function that removes the GitRepo's name, and the common parent folder of `paths`, from a Bundle's name. A name that
- * Fleet has cut is completed if its folder is among `paths` or `folders`.
+ * Fleet has truncated is restored if its folder is among `paths` or `folders`.
  */
 export function createNameShortener(
   { name: gitRepo, paths = [] }: { readonly name: string; readonly paths?: GitRepoRecord["paths"] | undefined },
@@ -31,11 +31,11 @@ export function createNameShortener(
   };
 }
 
-/** What a bundle's folder says of its app. */
+/** The app name, stage and overlay that a bundle's folder implies. */
 export interface AppFolder {
   /** The short name without its overlay and its stage's folder; "" if nothing else is left. */
   readonly name: string;
-  /** Set if the bundle lies in a stage's folder, such as `envs/prod` or `overlays/prod`. */
+  /** Set if the bundle is in a stage's folder, such as `envs/prod` or `overlays/prod`. */
   readonly stage?: string | undefined;
   /** Set if the bundle is an overlay of the app: `harbour` for `scanner/overlays/harbour`. */
   readonly overlay?: string | undefined;

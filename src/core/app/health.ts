@@ -5,7 +5,7 @@ import { isPartlyApplied } from "../verdict/bundles/target-bundles.ts";
 import type { failureSeverities } from "../event-schema/app-data.ts";
 import { findFailedServer } from "../fleet/errors/job-error.ts";
 
-/** The present health of an app on one target. */
+/** The current health of an app on one target. */
 export type AppHealth = NonFailedHealth | FailedHealth;
 
 interface BaseHealth {
@@ -24,17 +24,16 @@ interface NonFailedHealth extends BaseHealth {
 /** An app's own failure is never hidden by the state of Fleet's Job or of another app. */
 export interface FailedHealth extends BaseHealth {
   readonly kind: "failed";
-  /** The present failure, with the app's own clusters and cause. */
+  /** The current failure, with the app's own clusters and cause. */
   readonly verdict: Rollout;
-  /** anotherCommit: the failure is no verdict on Fleet's commit, so no change of that commit is to blame. */
+  /** anotherCommit: the failure is not a verdict on Fleet's commit, so no change of that commit is to blame. */
   readonly during: "thisCommit" | "anotherCommit";
   readonly harm: Exclude<Severity, "blocked">;
 }
 
 /**
- * How bad a failure is.
- *
- * - edited: on each cluster whose grace period is over, all the app's resources are there and ready, and only differ from git.
+ * The severity of a failure.
+ * - edited: on each cluster whose grace period is over, all the app's resources exist and are ready, but differ from git.
  * - down: any other failure of an app.
  * - blocked: Fleet cannot apply a commit, or a part of it.
  */
@@ -60,12 +59,12 @@ export function isOnlyEdited({ symptom, runsMs }: BundleOnCluster): boolean {
   return symptom === "Modified" && runsMs !== Infinity;
 }
 
-/** True if the app lacks Pods on some cluster, while at least half still serve there. That is no failure. */
+/** True if some of the app's Pods are unavailable on a cluster, while at least half still serve there. That is not a failure. */
 export function isReduced(bundle: TargetBundle): boolean {
   return bundle.clusters().some((it) => it.reduced !== undefined);
 }
 
-/** The failure of a commit that no bundle is known to be at fault for, such as that of Fleet's Job. */
+/** The failure of a commit that cannot be attributed to a bundle, such as a failure of Fleet's Job. */
 export function getBlockingFailure(rollout: Rollout): Failure | null {
   const { failure } = rollout;
   if (failure === null || isGitRepoFailure(failure)) return failure;
@@ -73,13 +72,16 @@ export function getBlockingFailure(rollout: Rollout): Failure | null {
   return isOfApp ? null : failure;
 }
 
-/** What blocks the GitRepos of any repository alike: Fleet's controller, or a server by its host. undefined for other failures. */
+/**
+ * Names a cause that can block GitRepos of any repository: Fleet's controller, or a server's host name. undefined for other
+ * failures.
+ */
 export function identifyBlocker({ kind, message, isStall }: Failure): string | undefined {
   if (isStall === true) return "fleet-controller";
   return (kind === "job" && findFailedServer(message)) || undefined;
 }
 
-/** The app's present failure; undefined unless it fails. */
+/** The app's current failure; undefined if it is not failing. */
 export function getAppFailure(bundle: TargetBundle, rollout: Rollout): Rollout | undefined {
   const health = computeAppHealth(bundle, rollout);
   return health.kind === "failed" ? health.verdict : undefined;
@@ -100,14 +102,17 @@ export function listFailedApps(rollout: Rollout): readonly FailedApp[] {
   return failed.sort((one, other) => (one.name < other.name ? -1 : 1));
 }
 
-/** The bundles that have a verdict of their own on Fleet's commit, with that verdict. A GitRepo's only bundle has none. */
+/** The bundles that have their own verdict on Fleet's commit, with that verdict. A GitRepo's only bundle has none. */
 export function listBundleVerdicts(rollout: Rollout): readonly { readonly bundle: TargetBundle; readonly verdict: Rollout }[] {
   return [...(rollout.targetBundles?.byName.values() ?? [])].flatMap((bundle) =>
     bundle.alone === undefined ? [] : { bundle, verdict: bundle.alone },
   );
 }
 
-/** The time at which a crash loop counts as over. A crashing Pod is ready between its crashes, so only a long quiet time shows that. */
+/**
+ * The time at which a crash loop counts as over. A crashing Pod is ready between its crashes, so only a long time without a crash
+ * proves it.
+ */
 export function getCrashLoopEndMs(bundle: TargetBundle): number {
   const mayCrash = bundle.clusters().filter((it) => it.status !== "paused");
   return mayCrash.reduce((ms, it) => Math.max(ms, it.runsMs + limits.steadyMaxMs), 0);

@@ -2,7 +2,7 @@ export interface Labelled {
   readonly labels?: Readonly<Record<string, string>> | undefined;
 }
 
-/** What the labels of a GitRepo say about its place among apps and stages. */
+/** The app, stage and stage order that a GitRepo's labels specify. */
 export interface StageLabels {
   readonly app?: string | undefined;
   readonly stage?: string | undefined;
@@ -10,7 +10,7 @@ export interface StageLabels {
   readonly order?: number | undefined;
 }
 
-/** Reads the `signalman.dev/` labels; undefined if the GitRepo has none. An order that is no whole number is ignored. */
+/** Reads the `signalman.dev/` labels; undefined if the GitRepo has none. An order that is not a whole number is ignored. */
 export function readStageLabels({ labels = {} }: Labelled): StageLabels | undefined {
   const [app, stage, order = ""] = ["app", "stage", "stage-order"].map((it) => labels[`signalman.dev/${it}`]);
   const found = { ...(app && { app }), ...(stage && { stage }), ...(/^\d{1,9}$/.test(order) && { order: Number(order) }) };

@@ -65,9 +65,9 @@ test.each([
   ["storefront web; preview@topic web", "storefront, storefront"],
   ["shop-dev one; team-a:shop-prod one", "shop-dev, shop in prod"],
   ["storefront web; team-a:apps@topic web web/a web/b", "storefront, a, b"],
-])("siblings share a name, but a newer GitRepo or a tenant takes none away: %s", expectNames);
+])("siblings share a name, but a newer GitRepo or a tenant does not rename an app: %s", expectNames);
 
-/** The same, with what all clusters say of production. */
+/** The same, with whether the clusters are production. */
 function namedOn(isProduction: boolean | undefined, gitRepos: string, labels = {}): string {
   const all = gitRepos.split("; ").map(toName);
   const on = ({ bundles }: NamingInput) => new Map(bundles.map((it) => [it.name, isProduction]));
@@ -85,7 +85,9 @@ test.each([
   ["sap-int apps apps/a apps/b; fleet-local:sap-int apps apps/a apps/b", "a, b, a, b"],
   ["sap-int one one/a one/b; sap-int-dev@next one one/a one/b", "a, b, a in dev, b in dev"],
   ["sap-int one one/a one/cache=redis; town two two/b two/cache=redis", "a, redis, b, redis"],
-])("in production, a lone word is no stage: %s", (gitRepos, expected) => expect(namedOn(true, gitRepos)).toBe(expected));
+])("in production, an unverified stage word is part of the name: %s", (gitRepos, expected) =>
+  expect(namedOn(true, gitRepos)).toBe(expected),
+);
 
 test.each([
   ["shop-dev one; shop-prod other", "shop in dev, shop in prod"],
@@ -98,7 +100,7 @@ test.each([
   ["town-dev . envs/dev/a tools/b", "a in dev, tools-b"],
   ["house shop/staging,wiki", "shop in staging, wiki"],
   ["house apps apps/cart/overlays/test apps/wiki", "cart in test, wiki"],
-])("a sibling or a folder bears the word out: %s", (gitRepos, expected) => expect(namedOn(true, gitRepos)).toBe(expected));
+])("a sibling or a folder verifies the stage word: %s", (gitRepos, expected) => expect(namedOn(true, gitRepos)).toBe(expected));
 
 test.each([
   [undefined, "sap-integration apps apps/a apps/b", "a, b"],
@@ -110,11 +112,11 @@ test.each([
   expect(namedOn(isProduction, gitRepos)).toBe(expected),
 );
 
-test("a GitRepo's label is no guess", () => {
+test("a stage from a GitRepo's label needs no verification", () => {
   expect(namedOn(true, "shop-staging shop", { "signalman.dev/stage": "staging" })).toBe("shop in staging");
 });
 
-test("a name that Fleet cut is the folder's once that is known, and no other bundle takes it", () => {
+test("a name that Fleet truncated is restored once the folder is known, and no other bundle takes it", () => {
   const [vacuum, reindex] = ["vacuum", "reindex"].map((it) => `maintenance/nightly-housekeeping-plans-of-the-town/${it}`);
   const town = toName(`town-operations maintenance ${vacuum} ${reindex}`, 0);
   const [first, second] = town.bundles.map((it) => it.name);
@@ -129,6 +131,6 @@ test.each([
   ["prod", "prod", "prod", "prod"],
   ["eu", "prod", "prod", "prod (eu)"],
   ["prod", "blue", "prod", "prod (blue)"],
-])("the target %j and the named stage %j are the stage %j, in words %j", (...[target, stage, value, text]) => {
+])("the target %j and the named stage %j are the stage %j, displayed as %j", (...[target, stage, value, text]) => {
   expect([resolveStage({ target, named: stage }).name, formatStage(target, stage)]).toEqual([value, text]);
 });

@@ -6,10 +6,10 @@ import { type ProductionByBundle, dropUnverifiedStages } from "./stage-guesses.t
 import { type AppSource, type NamedSource, groupGitReposByApp } from "./same-app.ts";
 import { type BundleSource, groupBundlesByApp } from "./same-bundle.ts";
 
-// What is an app called, and in which stage is it? That is decided here, for the GitRepos of a repository together. Every output shows
-// the result unchanged. Records and alert keys use the Bundle's name instead, so a new name orphans no alert.
+// Computes the name and stage of each app, for all GitRepos of a repository together. Every output shows the result unchanged.
+// Records and alert keys use the Bundle's name instead, so renaming an app does not orphan an alert.
 
-/** What the ledgers have learnt of a GitRepo, and Fleet's objects do not show. */
+/** Facts about a GitRepo that the ledgers have recorded, and that Fleet's objects do not show. */
 export interface NamingHistory {
   /** See `Ledger.hasHadSeveralBundles`. */
   readonly isDivided?: boolean | undefined;
@@ -17,7 +17,7 @@ export interface NamingHistory {
   readonly cutFolders?: readonly string[] | undefined;
 }
 
-/** A GitRepo or HelmOp with all that its apps' names depend on. */
+/** A GitRepo or HelmOp, with everything that its apps' names depend on. */
 export interface NamingInput extends NamingHistory {
   readonly gitRepo: GitRepoRecord;
   /** See `AppSource.isGranted`. */
@@ -40,7 +40,7 @@ type BundleInput = BundleSource & Pick<Source, "input" | "production">;
 export function computeAppNames(all: readonly NamingInput[]): ReadonlyMap<NamingInput, GitRepoNames> {
   const groups = groupGitReposByApp(all.toSorted(compareByAge).map(toAppSource));
   const bundles = groups.flatMap((group) => group.flatMap((it) => toBundleSources(it, { hasSiblings: group.length > 1 })));
-  // All bundles of a GitRepo with the label `signalman.dev/app` belong to that app. They are no stages of other apps.
+  // All bundles of a GitRepo with the label `signalman.dev/app` belong to that app. They are never stages of other apps.
   const guessed = [...Map.groupBy(bundles, (it) => it.labels?.app === undefined).values()].flatMap((it) => groupBundlesByApp(it));
   const verified = dropUnverifiedStages({ gitRepos: groups, bundles: guessed });
   const named = verified.bundles.filter((same) => same.some((it) => it.source.isDivided));
@@ -55,7 +55,8 @@ export function computeAppNames(all: readonly NamingInput[]): ReadonlyMap<Naming
 }
 
 /**
- * The app name of a whole GitRepo. If `computeAppNames` has not named it, as after its deletion, its own name and labels decide.
+ * The app name of a whole GitRepo. If `computeAppNames` has not named it, as after its deletion, only its own name and labels are
+ * used.
  */
 export function getGitRepoApp(gitRepo: Pick<GitRepoRecord, "name" | "app"> & Labelled): AppName {
   if (gitRepo.app !== undefined) return gitRepo.app;
@@ -70,7 +71,7 @@ function compareByAge({ gitRepo: one }: NamingInput, { gitRepo: other }: NamingI
   return one.creationMs - other.creationMs || (`${one.namespace}/${one.name}` < `${other.namespace}/${other.name}` ? -1 : 1);
 }
 
-/** True if each bundle of the GitRepo is an app of its own. That stays so when only one is left. */
+/** True if each bundle of the GitRepo is a separate app. That stays true when only one bundle is left. */
 export function hasSeveralApps({ isDivided, bundles }: Pick<NamingInput, "isDivided" | "bundles">): boolean {
   return isDivided === true || bundles.length > 1;
 }

@@ -58,7 +58,7 @@ function namesOf(...records: readonly (Pick<BundleRecord, "name" | "below" | "re
   return [...listed.map((it) => it.name), ...(more ? [more] : [])].join();
 }
 
-test("parent folders do not push an app out of the first line, and a neighbour with a longer name is no child", () => {
+test("parent folders do not push an app out of the first line, and a sibling folder with a longer name is not a child", () => {
   const parents = ["shop-a", "shop-a-b", "shop-a-b-c"].map((name) => ({ name, below: ["shop-a-b-c-radio"] }));
   expect(namesOf(...parents, { name: "shop-a-b-c-radio" })).toBe("a-b-c-radio");
   expect(namesOf({ name: "shop-dns" }, { name: "shop-dns-zones" })).toBe("dns,dns-zones");

@@ -15,7 +15,7 @@ import { hasOnlyChildChangesIn } from "../verdict/bundles/parent-bundle.ts";
 interface AppListOptions {
   readonly rollout: Rollout;
   readonly apps: AppResolver;
-  /** The bundles to name, and their number if the list is cut. An empty list stands for the whole GitRepo. */
+  /** The bundles to name, and their number if the list is truncated. An empty list means the whole GitRepo. */
   readonly bundles: readonly string[];
   readonly count: number;
   /** How many apps to list; by default as many as the first line of a report has. */
@@ -58,7 +58,9 @@ export function buildNamedApps(options: AppListOptions): NamedApps {
   };
 }
 
-/** The first few apps that stay, and the first few that are removed. A removal can lose data, so it is never only counted. */
+/**
+ * The first few remaining apps, and the first few removed apps. A removal can lose data, so some removed apps are always named.
+ */
 function selectListedApps(bundles: readonly string[], options: AppListOptions, changed: readonly BundleChange[]) {
   const { listedMax = limits.namesInDescriptionMax, apps } = options;
   const { gone = [], present = [] } = Object.groupBy(bundles.toSorted(), (it) => (isRemoved(it, options) ? "gone" : "present"));
@@ -95,7 +97,7 @@ function buildNamedApp(bundle: string, options: AppListOptions, changed: readonl
 
 function isRemoved(bundle: string, { rollout, changes }: AppListOptions): boolean {
   const found = rollout.targetBundles?.byName.get(bundle);
-  // A failed Job has made no Bundle of a new folder.
+  // A failed Job creates no Bundle for a new folder.
   const isNotCreated = found === undefined && !rollout.applied;
   // If no cluster matches the GitRepo, its bundles are on none, although no change has removed them.
   const isUnmatched = found !== undefined && rollout.clusters.total === 0 && rollout.phase === "deploying";
@@ -124,7 +126,7 @@ function listClusterNames({ targetBundles, clusters }: Rollout, bundles: readonl
   return names.size > limits.namesInDescriptionMax ? [] : [...names.values()].sort();
 }
 
-/** Leaves out the parent folders that have no change of their own, unless they fail or nothing else is left to name. */
+/** Excludes the parent folders that have no change of their own, unless they fail or nothing else is left to name. */
 export function excludeParentBundles({
   bundles,
   rollout,
@@ -142,7 +144,7 @@ export function excludeParentBundles({
   return kept.length > 0 ? kept : bundles;
 }
 
-/** Leaves out the images of Jobs that the change has not moved. A nightly Job may have an old image of the app itself. */
+/** Excludes the images of Jobs that the change has not updated. A nightly Job may have an old image of the app itself. */
 function excludeUnchangedJobImages(
   versions: readonly Version[],
   bundles: readonly TargetBundle[],
@@ -172,7 +174,8 @@ function addVersion(app: NamedApp, versions: readonly Version[], history: Versio
   // Only a version that replaced another counts. All versions of a new app are new, so none of them stands out.
   const component = versions.find((it) => findChangeTo(it)?.before && getVersionOwner(app.name, it) !== "");
   const isOwnChange = leading !== undefined && (leading.kind === "pin" || findChangeTo(leading) !== undefined);
-  // The only image that git shows may be that of a helper, such as a nightly Job. Its number says nothing of a change that left it.
+  // The only image in git may be that of a helper, such as a nightly Job. Its version is irrelevant to a change that did not
+  // update it.
   const belongsToApp =
     leading !== undefined && (leading.kind === "chart" || leading.name === "" || filterByAppName(app.name, [leading]).length > 0);
   const chosen = isOwnChange ? leading : (component ?? (belongsToApp ? leading : undefined));
@@ -183,7 +186,7 @@ function addVersion(app: NamedApp, versions: readonly Version[], history: Versio
 }
 
 /**
- * A change may not list the tags of Helm values, so such a tag must also be known from before. After a further commit,
+ * A change may not list the tags of Helm values, so such a tag must also be known from before. After another commit,
  * `previousTags` can have the tags of a change that has not run.
  */
 function keepsVersion(
@@ -199,7 +202,9 @@ function keepsVersion(
   );
 }
 
-/** The chart versions that a change brought. For a bundle of several charts, `before` and `after` are comma-separated lists. */
+/**
+ * The chart versions that a change introduced. For a bundle of several charts, `before` and `after` are comma-separated lists.
+ */
 function getChartChanges({ chartVersion }: BundleChange): readonly BeforeAndAfter[] {
   const [before = [], after = []] = [chartVersion?.before, chartVersion?.after].map((it) => it?.split(", "));
   const removed = before.filter((it) => !after.includes(it));

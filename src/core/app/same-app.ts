@@ -71,8 +71,8 @@ export function groupGitReposByApp<Member extends AppSource>(sources: readonly M
 }
 
 /**
- * The stage is what the GitRepo's name has beyond the app's name: `prod` for `shop-prod`. If that is no usual name of a stage, a
- * usual name in the GitRepo's `paths` is preferred.
+ * The stage is the part of the GitRepo's name that is not in the app's name: `prod` for `shop-prod`. If that is not a well-known
+ * stage name, a well-known name in the GitRepo's `paths` is preferred.
  */
 function guessStage(source: AppSource, { name, hasSiblings }: { name: string; hasSiblings: boolean }): string | undefined {
   const words = splitSourceName(source);
@@ -162,7 +162,7 @@ export function findCommonWords([first = [], ...others]: readonly (readonly stri
   return others.reduce((common, words) => subtractWords(common, subtractWords(common, words)), first);
 }
 
-/** `words`, with one occurrence less for each of `taken`. */
+/** Removes one occurrence of each of `taken` from `words`. */
 export function subtractWords(words: readonly string[], taken: readonly string[]): readonly string[] {
   return taken.reduce((left, it) => (left.includes(it) ? left.toSpliced(left.indexOf(it), 1) : left), words);
 }
@@ -173,7 +173,7 @@ export function groupBySharedKeys<Item>(items: readonly Item[], keysOf: (item: I
   const findRoot = (start: number) => {
     let index = start;
     for (let parent = parents[index] ?? index; parent !== index; parent = parents[index] ?? index) {
-      // Halving each path that is walked keeps the next walk short.
+      // Path halving keeps later lookups short.
       parents[index] = parents[parent] ?? parent;
       index = parent;
     }

@@ -41,7 +41,7 @@ interface ProvisionalName<Source> {
 
 /**
  * Groups bundles into apps, and names the apps. Bundles of one repository and tenant are one app if they share a name
- * (`getGroupKeys`) and are deployed to different places. An app has a `stage` only if that differs from its GitRepo's stage.
+ * (`getGroupKeys`) and are deployed to different locations. An app has a `stage` only if that differs from its GitRepo's stage.
  */
 export function groupBundlesByApp<Source extends BundleSource>(sources: readonly Source[]): NamedSource<Source>[][] {
   const getShortName = createShortNameResolver(sources);
@@ -106,7 +106,9 @@ function getGroupKeys({ source, folder, own, isRelease }: ProvisionalName<Bundle
   return keys.map((it) => `${repository} ${it}`);
 }
 
-/** Joins the groups that have only a folder's name in common if each has clusters of its own, as with a folder for each cluster. */
+/**
+ * Merges groups that share only a folder's name if their clusters are disjoint, as in a layout with a folder for each cluster.
+ */
 function mergeDisjointGroups<Member extends ProvisionalName<BundleSource>>(groups: readonly Member[][]): readonly Member[][] {
   const keyOf = (group: readonly Member[]) =>
     group[0]?.own.name && group.every((it) => !it.isRelease)
@@ -123,7 +125,10 @@ function getRepositoryScope(source: BundleSource): string {
   return `${getSourceTenant(source)} ${parseRepositoryKey(source.repo) || getSourceKey(source)}`;
 }
 
-/** The app of the bundle's GitRepo, its namespace without a stage, and its whole path. */
+/**
+ * What else two bundles of the same name can share: the app of their GitRepo, their namespace without a stage, or their whole
+ * path.
+ */
 function getQualifiers({ gitRepo, gitRepoApp, bundle }: BundleSource): readonly string[] {
   const { name, releaseNamespace = "" } = bundle;
   return [
@@ -145,7 +150,8 @@ function findCommonName(same: readonly ProvisionalName<BundleSource>[]): string 
 }
 
 /**
- * The bundle's stage, from its folder or from what its name has beyond the app's name. undefined if it is the GitRepo's stage.
+ * The bundle's stage, from its folder or from the part of its name that is not in the app's name. undefined if it is the
+ * GitRepo's stage.
  */
 function resolveOwnStage(
   { source, folder, own }: ProvisionalName<BundleSource>,
@@ -161,8 +167,8 @@ function resolveOwnStage(
 }
 
 /**
- * Returns a function that gives a bundle's short name. Fleet cuts a long name at a different letter in each GitRepo, so the
- * longest form is used. Two bundles of one GitRepo whose cut names are equal keep their full Bundle names.
+ * Returns a function that gives a bundle's short name. Fleet truncates a long name at a different letter in each GitRepo, so the
+ * longest form is used. Two bundles of one GitRepo whose truncated names are equal keep their full Bundle names.
  */
 function createShortNameResolver(sources: readonly BundleSource[]): (source: BundleSource) => string {
   const names = new Map<BundleSource, string>();
@@ -183,8 +189,8 @@ function createShortNameResolver(sources: readonly BundleSource[]): (source: Bun
 }
 
 /**
- * A key for the place of a bundle within a cluster. Manifests can name their own namespace, which no Bundle shows. So bundles
- * that are named after different stages count as different places.
+ * A key for the location of a bundle within a cluster. Manifests can specify their own namespace, which the Bundle does not show.
+ * So bundles that are named after different stages count as different locations.
  */
 function getLocationKey({ source, folder }: ProvisionalName<BundleSource>): string {
   const { bundle, hasSiblings } = source;
@@ -192,7 +198,7 @@ function getLocationKey({ source, folder }: ProvisionalName<BundleSource>): stri
   return JSON.stringify([bundle.releaseNamespace, hasSiblings && getSourceKey(source), isStaged && bundle.shortName]);
 }
 
-/** Divides bundles so that no group has two in one place of one cluster. */
+/** Splits bundles into groups, so that no group has two bundles in the same location of one cluster. */
 function splitCollidingBundles<Member extends ProvisionalName<BundleSource>>(
   members: readonly Member[],
 ): readonly (readonly Member[])[] {

@@ -7,14 +7,15 @@ import { type AppSource, type NamedSource, getSourceKey } from "./same-app.ts";
 import type { BundleSource } from "./same-bundle.ts";
 import { splitCertainStageName, splitStageName } from "./stage.ts";
 
-// A word such as `integration` in `sap-integration` is only a guess at a stage. A sibling in another stage bears it out, and so
-// does a folder of its own. Without either it is a **lone word**. In production that is a part of the name, and no stage.
+// A word such as `integration` in `sap-integration` is only a guess at a stage. A sibling in another stage verifies the guess,
+// and so does a folder of that name. Without either, the stage is **unverified**. On production clusters, such a word is treated
+// as part of the name.
 
-/** Whether a bundle runs in production, by the Bundle's name. It is undefined where the bundle's clusters do not say. */
+/** Whether a bundle runs in production, by the Bundle's name. undefined if the bundle's clusters do not determine it. */
 export type ProductionByBundle = ReadonlyMap<string, boolean | undefined>;
 
 interface ProductionSource {
-  /** Called only for a lone word. Without it, every guess stands. */
+  /** Called only for an unverified stage. If absent, every guess is kept. */
   readonly production?: (() => ProductionByBundle) | undefined;
 }
 
@@ -24,13 +25,13 @@ interface Guesses<Whole, Part> {
   readonly bundles: readonly (readonly NamedSource<Part>[])[];
 }
 
-/** True if any answer is, and false only if all are. */
+/** True if any value is true, false if all are false, and otherwise undefined. */
 export function isAnyProduction(values: readonly (boolean | undefined)[]): boolean | undefined {
   if (values.includes(true)) return true;
   return values.length === 0 || values.includes(undefined) ? undefined : false;
 }
 
-/** The guessed apps, without the stages by which lone words would take them out of production. */
+/** Removes the unverified stages that would wrongly classify the guessed apps as non-production. */
 export function dropUnverifiedStages<Whole extends AppSource & ProductionSource, Part extends BundleSource & ProductionSource>({
   gitRepos,
   bundles,
@@ -68,44 +69,45 @@ function isBeforeProduction(stage = ""): boolean {
   return isProductionName(stage) === false;
 }
 
-/** True if the stage is plain at the end of any name, as `staging` is and `integration` is not. */
+/** True if the word means a stage at the end of any name. `staging` does, and `integration` does not. */
 function isUnambiguousStage(stage = ""): boolean {
   return detectStage(`app-${stage}`) !== undefined;
 }
 
-/** A lone word gives way to production. Where the clusters say nothing, only a doubtful one does. */
+/** An unverified stage is dropped on production clusters. If the clusters are unclassified, only an ambiguous one is dropped. */
 function shouldDropStage({ stage }: AppName, isProduction: boolean | undefined): boolean {
   return isProduction ?? !isUnambiguousStage(stage);
 }
 
-/** The name gets its word back, or a change of `shop-staging` would read "shop is deployed to prod". */
+/** Puts the stage word back into the name. Otherwise a change of `shop-staging` would read "shop is deployed to prod". */
 function restoreFullName({ name }: AppName, candidates: readonly string[]): string {
   return candidates.find((it) => splitCertainStageName(it)?.baseName === name) ?? name;
 }
 
-/** The GitRepos of one app whose stage is a lone word, as far as their names and `paths` show. */
+/** The GitRepos of one app whose stage is unverified, based on their names and `paths`. */
 function findUnverifiedGitRepos<Whole extends AppSource>(same: readonly NamedSource<Whole>[]): readonly NamedSource<Whole>[] {
   const hasStages = areSeveralStages(same.map((it) => it.app.stage));
   return same.filter(({ source: { labels, paths = [] }, app: { name, stage = "" } }) => {
     if (!isBeforeProduction(stage) || labels?.stage !== undefined) return false;
-    // A word that the siblings share does not tell them apart, as in `sap-integration` beside `sap-integration-dev`.
+    // A word that the siblings share does not distinguish them, as in `sap-integration` and `sap-integration-dev`.
     const hasSibling = hasStages && !splitNameWords(name).includes(getBaseStage(stage));
     return !hasSibling && !(paths.length > 0 && paths.every(hasStageFolder));
   });
 }
 
-/** The bundles of one app whose stage a sibling or a folder bears out. That stage may be their GitRepo's. */
+/** The bundles of one app whose stage is verified by a sibling or a folder. That stage may be their GitRepo's. */
 function findVerifiedBundles<Part extends BundleSource>(same: readonly NamedSource<Part>[]): readonly NamedSource<Part>[] {
   const stageOf = ({ source, app }: NamedSource<Part>) => app.stage ?? source.gitRepoApp.stage;
   const hasStages = areSeveralStages(same.map(stageOf));
   return same.filter((it) => {
     if (!isBeforeProduction(stageOf(it))) return false;
-    // Unrelated GitRepos often have a release of one name, such as `redis`. That bears out no doubtful word in their names.
+    // Unrelated GitRepos often have a release of the same name, such as `redis`. That does not verify an ambiguous word in their
+    // names.
     return (hasStages && (it.app.stage !== undefined || isUnambiguousStage(stageOf(it)))) || isInStageFolder(it.source);
   });
 }
 
-/** Regions and numbers make no other stage. */
+/** Stages that differ only in a region or a number count as one. */
 function areSeveralStages(stages: readonly (string | undefined)[]): boolean {
   return stages.length > 1 && new Set(stages.map((it) => getBaseStage(it ?? ""))).size > 1;
 }
@@ -114,7 +116,9 @@ function hasStageFolder(path: string): boolean {
   return path.split("/").some((it) => splitStageName(it)?.baseName === "" && isBeforeProduction(it));
 }
 
-/** A Bundle's name does not tell `shop/staging` from `shop-staging`. Only `paths` do, or a parent such as `envs`. */
+/**
+ * A Bundle's name does not distinguish `shop/staging` from `shop-staging`. Only `paths` do, or a parent folder such as `envs`.
+ */
 function isInStageFolder({ gitRepo, bundle, paths = [] }: BundleSource): boolean {
   const { stage = "", overlay = stage } = parseAppFolder(bundle, paths);
   const isBelow = (path: string) => `${bundle.name}-`.startsWith(`${computeBundleName(gitRepo, path)}-`);

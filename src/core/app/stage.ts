@@ -9,17 +9,17 @@ import {
 import type { Stage } from "../verdict/stage.ts";
 import { unnamedStage } from "../verdict/empty-values.ts";
 
-/** A name in its two parts: `shop-prod-eu` has the stem `shop` and the stage `prod-eu`. */
+/** A name split in two: `shop-prod-eu` has the base name `shop` and the stage `prod-eu`. */
 export interface StagedName {
   readonly baseName: string;
   readonly stage: string;
-  /** True if the stage ends the name. */
+  /** True if the stage is the suffix of the name. */
   readonly isLast: boolean;
   /** False for a word such as `test` or `canary`, which also occurs in the names of apps. */
   readonly isUnambiguous: boolean;
 }
 
-/** Splits a name into its stem and its stage; undefined if the name has no usual word for a stage. */
+/** Splits a name into its base name and its stage; undefined if the name contains no well-known stage word. */
 export function splitStageName(name: string): StagedName | undefined {
   const words = splitNameWords(name);
   const word = findStageWord(words);
@@ -56,20 +56,20 @@ export function findStageInPaths(
   return others.length === 0 ? stage : undefined;
 }
 
-/** What a cluster's labels and name, and the targets that match it, say of its stage (cluster-stage.ts). */
+/** The stage that a cluster's labels, its name and its matching targets imply (cluster-stage.ts). */
 export interface ClusterStage {
   /** May be `unnamedStage`. */
   readonly name: string;
-  /** undefined if no source that is believed has a usual name. */
+  /** undefined if no trusted source has a well-known stage name. */
   readonly isProduction: boolean | undefined;
-  /** Set if no label for stages and no Notification says anything of the cluster. */
+  /** Set if neither a stage label nor a Notification classifies the cluster. */
   readonly isGuess?: true;
 }
 
 export const unnamedClusterStage: ClusterStage = { name: unnamedStage, isProduction: undefined };
 
 interface StageInputs {
-  /** The name of the reader's own target. */
+  /** The name of the caller's own target. */
   readonly target: string;
   /** The stage in the GitRepo's label, or in a name or a folder. */
   readonly named?: string | undefined;
@@ -77,10 +77,10 @@ interface StageInputs {
 }
 
 /**
- * The stage of a bundle on a cluster. A target such as `eu` only divides a named stage, and one such as `prod` is a stage itself.
- * The cluster gives the name only if neither does. If the sources disagree about production, production wins, so that a mistake
- * makes noise. But a folder for dev stays dev on a cluster that it shares with production. `named` is no mere guess there
- * (stage-guesses.ts).
+ * The stage of a bundle on a cluster. A target such as `eu` only subdivides a named stage, and one such as `prod` is a stage
+ * itself. The cluster supplies the name only if neither does. If the sources disagree about production, production wins, so that
+ * a mistake causes an extra alert and not a missing one. But a dev folder stays dev on a cluster that it shares with production,
+ * because `named` is verified there (stage-guesses.ts).
  */
 export function resolveStage({ target, named = "", cluster = unnamedClusterStage }: StageInputs): Stage {
   const votes = [isProductionName(target), isProductionName(named) ?? cluster.isProduction];
@@ -89,12 +89,12 @@ export function resolveStage({ target, named = "", cluster = unnamedClusterStage
   return name === "" && cluster.name !== "" ? { name: cluster.name, isProduction, isOfCluster: true } : { name, isProduction };
 }
 
-/** True for a stage that is production although its name does not say so. Its cluster may still say so. */
+/** True for a stage that is production although its name does not indicate that. Its cluster may still indicate it. */
 export function isProductionWithoutName({ name, isProduction }: Stage): boolean {
   return isProduction && isProductionName(name) === undefined;
 }
 
-/** The stage as people read it. If `named` differs from the target, the text has both: `prod (eu)`. */
+/** The stage for display. If `named` differs from the target, the text has both: `prod (eu)`. */
 export function formatStage(target: string, named = ""): string {
   const stage = resolveStage({ target, named }).name;
   const other = stage === target ? named : target;

@@ -31,7 +31,7 @@ test.each([
   expect(shown("web-shop", versionsOf(text))).toBe(version);
 });
 
-test("the image that the last change moved comes first in a history, and does not become the app's version", () => {
+test("the image that the last change updated comes first in a history, and does not become the app's version", () => {
   const changed = [{ name: "shop", images: [{ name: "api", before: "1", after: "2" }] }];
   const changes = { added: [], changed, removed: [], addedCount: 0, changedCount: 1, removedCount: 0 };
   const { versions } = sortUpdatedImagesFirst({ versions: versionsOf("shop:1 api:2") }, [{}, { changes }]);

@@ -31,7 +31,7 @@ export function addVersionOwner(appName: string, chosen: Version, versions: read
 
 /**
  * The value of `AppVersion.of`; "" if the version is the app's own. A chart's version never counts as the app's: the team may not
- * raise it, or Helm values may set another image. A tag of an unknown image has its own remark (`formatValuesNote`).
+ * bump it, or Helm values may set another image. A tag of an unknown image has its own note (`formatValuesNote`).
  */
 export function getVersionOwner(appName: string, { kind, name }: Pick<Version, "kind" | "name">): string {
   if (kind === "chart") return "chart";

@@ -16,7 +16,7 @@ import { changeStream } from "./stream/change.ts";
 const delivered: SendOutcome = { kind: "delivered" };
 const refused: SendOutcome = { kind: "retry", reason: "503", notBeforeMs: 0, endpointUntilMs: 0 };
 
-/** Drives core/delivery by hand: every save succeeds at once, sends are collected until they are answered. */
+/** Drives core/delivery by hand: every save succeeds at once, and sends are collected until they get an outcome. */
 class Driver {
   readonly state = newDeliveryState("");
   readonly sends: Extract<DeliveryEffect, { kind: "send" }>["send"][] = [];
@@ -248,7 +248,7 @@ describe("delivery", () => {
     expect([...driver.state.streams.values()][0]?.journal.commits.map((it) => it.shows)).toEqual(["deployed", "ended"]);
   });
 
-  test("a GitRepo that is deleted leaves nothing pending, and its stream is forgotten after a day", () => {
+  test("a GitRepo that is deleted leaves nothing pending, and its stream is dropped after a day", () => {
     const driver = new Driver(sampleRule("commitStatus"));
     driver.look(sampleRollout("a", "deploying"));
     driver.answer(delivered);

@@ -14,7 +14,7 @@ export type DeliveryInput =
   /** Shutdown: from now on every change is written at once. */
   | { readonly kind: "flush" };
 
-/** Applies one input to the state, and returns the immediate effects. `collectDueEffects` must follow. */
+/** Applies one input to the state, and returns the immediate effects. Call `collectDueEffects` afterwards. */
 export function applyDeliveryInput(state: DeliveryState, input: DeliveryInput, now: number): DeliveryEffect[] {
   switch (input.kind) {
     case "loaded":
@@ -31,8 +31,8 @@ export function applyDeliveryInput(state: DeliveryState, input: DeliveryInput, n
 }
 
 /**
- * Returns the sends and writes that are due (see `DeliveryEffect` for their order). Call it once after all inputs were taken and
- * considered, and at `getDeliveryDueMs`.
+ * Returns the sends and writes that are due (see `DeliveryEffect` for their order). Call it once after all inputs are applied and
+ * evaluated, and at `getDeliveryDueMs`.
  */
 export function collectDueEffects(state: DeliveryState, now: number): DeliveryEffect[] {
   // Dispatch first: it records intents, and the saves then write them in the same batch.

@@ -14,7 +14,7 @@ targets:
 - { name: prod, match: { clusterGroup: prod } }
 `);
 const token = { kind: "token", token: { namespace: "platform", name: "ghes", key: "token" } };
-/** The account of the rule for the clusters that no target claims. */
+/** The account of the rule for the clusters that no target matches. */
 const accountOf = (...levels: Parameters<typeof rulesOf>[0]) => rulesOf(levels).find((it) => it.target === "")?.account;
 const changed = (github: string) => notification(`destinations: [{ name: status, github: { commitStatus: {}, ${github} } }]`);
 
@@ -32,7 +32,7 @@ test("an App is a Secret with the keys appId and privateKey, in the Notification
   expect(accountOf(changed("auth: { appSecretRef: { name: app } }"))).toEqual({ apiUrl: "", credentials });
 });
 
-describe("a level below", () => {
+describe("a lower level", () => {
   const own = { kind: "token", token: { namespace: "fleet-default", name: "own", key: "token" } };
   const auth = "auth: { tokenSecretRef: { name: own, key: token } }";
 

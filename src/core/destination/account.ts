@@ -10,7 +10,7 @@ const secretReference = z.object({ namespace: z.string(), name: z.string(), key:
 export const storedAccount = z.object({
   /** Absent for the kind of host on which Signalman has its own account. Read it with `getAccountHostName`. */
   host: z.enum(hostNames).exactOptional(),
-  /** The address as written, without a trailing slash; "" for the server of Signalman's own account. */
+  /** The configured address, without a trailing slash; "" for the server of Signalman's own account. */
   apiUrl: z.string(),
   sshHost: z.string().exactOptional(),
   /** The CA certificates to trust for this API. Default: the system's. */
@@ -21,14 +21,17 @@ export const storedAccount = z.object({
   ]),
 });
 
-/** An account that a Notification names. null stands for Signalman's own. Secrets are only named here, and read on use. */
+/**
+ * An account that a Notification configures. null stands for Signalman's own. Secrets are only referenced here, and are read on
+ * use.
+ */
 export type HostAccount = Readonly<z.output<typeof storedAccount>>;
 export type HostCredentials = HostAccount["credentials"];
 
 /** True if Signalman's own account is on the server with this host's repositories. False without a GitHub App or token. */
 export type IsOwnHost = (host: string) => boolean;
 
-/** The account of a destination; null if it names none. `namespace` is the default for its Secrets. */
+/** The account of a destination; null if it configures none. `namespace` is the default for its Secrets. */
 export function buildHostAccount(destination: HostSpecs, namespace: string): HostAccount | null {
   const host = findConfiguredHost(destination);
   if (host === null) return null;

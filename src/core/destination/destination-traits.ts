@@ -1,5 +1,5 @@
 /**
- * The behaviour of streams to one type of destination. From these traits the core decides what to store, ask and send. The
+ * The behaviour of streams to one type of destination. From these traits the core decides what to store, query and send. The
  * writing itself is done by `apply` in src/destinations/.
  */
 export interface DestinationTraits {
@@ -13,21 +13,22 @@ export interface DestinationTraits {
    */
   readonly announcesCommits: boolean;
   /**
-   * The pace of updates if only the text changes, such as counts of clusters. "closely": as it happens. "loosely": now and then,
-   * for expensive updates such as a write for every pull request. "rarely": the text has no counts, so each change is sent.
+   * How often updates are sent if only the text changes, such as counts of clusters. "closely": as it happens. "loosely":
+   * occasionally, for expensive updates such as a write for every pull request. "rarely": the text has no counts, so each change
+   * is sent.
    */
   readonly followsText: "closely" | "loosely" | "rarely" | "never";
   /**
-   * The receiver cannot be asked which messages it got. A retry sends the same bytes under the same id, so the whole message is
-   * stored before it is sent. Other destinations store only the commit and the event, and one stored intent also covers the
-   * commit's coming outcome.
+   * The receiver cannot be queried for the messages that it has received. A retry sends the same bytes under the same id, so the
+   * whole message is stored before it is sent. Other destinations store only the commit and the event, and one stored intent also
+   * covers the commit's future outcome.
    */
   readonly repeatsMessage: boolean;
   /** The destination shows a row in a pull request's comment. The row is kept with the stream. */
   readonly keepsRow: boolean;
   /** An outcome lists the pull requests that came in with the commit, which needs git history. */
   readonly namesPullRequests: boolean;
-  /** The default for `unchanged` is "skip", because a report says that something was deployed. */
+  /** The default for `unchanged` is "skip", because a report implies that something was deployed. */
   readonly skipsUnchanged?: true;
   /**
    * The destination keeps a record of the rollouts. So it is also sent what runs when a GitRepo is first seen, the gate's time,

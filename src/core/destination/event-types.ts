@@ -8,5 +8,8 @@ export const markEvents = [
   "GitRepoRolledBack",
 ] as const satisfies readonly EventType[];
 
-/** The events that destinations on a git host can ask for. A mark needs no GitRepoWaiting: its pending text says the same. */
+/**
+ * The events that destinations on a git host can subscribe to. A mark needs no GitRepoWaiting: its pending text has the same
+ * information.
+ */
 export const hostEvents = [...markEvents, "GitRepoWaiting"] as const satisfies readonly EventType[];

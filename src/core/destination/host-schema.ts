@@ -82,7 +82,7 @@ export function validateAccount({ name, spec: { apiUrl, auth, tls, sshHost } }: 
   return errors;
 }
 
-/** `validateAccount` for the API server, on a destination that inherits nothing. */
+/** The checks of `validateAccount` as CEL rules for the API server, for a destination that inherits nothing. */
 export function buildAccountCel(name: HostName): readonly CelRule[] {
   const has = (field: string) => `has(self.${name}.${field})`;
   const rules = [

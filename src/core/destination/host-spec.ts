@@ -3,7 +3,7 @@ import type { SecretRefSpec } from "../fields/secret-reference.ts";
 import { type HostName, hostNames, hosts } from "./hosts.ts";
 import type { HostConfig, HostKindName, hostKinds } from "./kinds.ts";
 
-/** The fields that say where a host is, and who writes to it. */
+/** The address of a host, and the credentials for it. */
 export interface AccountSpec {
   readonly apiUrl?: string | undefined;
   readonly sshHost?: string | undefined;
@@ -13,7 +13,7 @@ export interface AccountSpec {
   readonly tls?: { readonly caSecretRef: SecretRefSpec } | undefined;
 }
 
-/** A host's field of a destination, as it is written: exactly one kind, once everything is checked. */
+/** A host's field in a destination. After validation it has exactly one kind. */
 export type HostSpec = AccountSpec & {
   readonly [Name in HostKindName]?: z.output<(typeof hostKinds)[Name]["schema"]> | undefined;
 };
@@ -23,11 +23,11 @@ export type HostSpecs = { readonly [Name in HostName]?: HostSpec | undefined };
 export interface ConfiguredHost {
   readonly name: HostName;
   readonly spec: HostSpec;
-  /** The field that names the kind; null if there is none. */
+  /** The field that selects the kind; null if there is none. */
   readonly kind: HostKindName | null;
 }
 
-/** The host that a destination names; null if it names none. */
+/** Returns null if the destination configures no host. */
 export function findConfiguredHost(destination: HostSpecs): ConfiguredHost | null {
   for (const name of hostNames) {
     const spec = destination[name];
@@ -38,7 +38,7 @@ export function findConfiguredHost(destination: HostSpecs): ConfiguredHost | nul
   return null;
 }
 
-/** The configuration of the kind that is written. Throws if none is: the schema asks for one. */
+/** Builds the configuration of the destination's kind. Throws if it has none, because the schema requires one. */
 export function buildHostConfig(destination: HostSpecs): HostConfig {
   const host = findConfiguredHost(destination);
   const config = host?.kind && hosts[host.name].kinds[host.kind]?.config(host.spec[host.kind] as never);

@@ -3,7 +3,7 @@ import type { SecretSchema } from "../fields/secret-schema.ts";
 import type { HostConfig } from "./kinds.ts";
 import type { HostKind } from "./kind.ts";
 
-/** A kind of git host, as a Notification names it. Its requests are made in src/hosts/. */
+/** A kind of git host, as configured in a Notification. Its requests are made in src/hosts/. */
 export interface HostDefinition {
   /** The name in messages: "GitLab". */
   readonly title: string;
@@ -28,7 +28,7 @@ interface OfferedKind extends Pick<HostKind<z.ZodType, HostConfig>, "schema" | "
 
 /** The addresses of one git server. */
 export interface HostUrls {
-  /** Base of the REST API, without a slash at its end. */
+  /** The base URL of the REST API, without a trailing slash. */
   readonly apiUrl: string;
   /** Base URL of the web pages. */
   readonly webUrl: string;

@@ -3,8 +3,8 @@ import type { Repository } from "../git/relation.ts";
 import type { HostUrls } from "./host.ts";
 import type { HostName } from "./hosts.ts";
 
-// These sentences say why a destination has no account for a repository. The condition of a Notification has them before the first
-// message, and a message fails with the same words.
+// These sentences explain why a destination has no account for a repository. A Notification's condition shows them before the
+// first message, and a message fails with the same text.
 
 export const noOwnAccountText =
   'Signalman has neither a GitHub App nor a token. Set APP_ID and PRIVATE_KEY, or GITHUB_TOKEN. To create a GitHub App, run "signalman setup"';
@@ -23,7 +23,10 @@ export function describeNotOnServer({ host }: Repository, { name, site }: { name
   return `The repository is on ${host}, but ${name}.apiUrl points to ${site.webUrl}. If these are the same server, set ${name}.sshHost: ${host}. Otherwise, exclude the GitRepo with spec.gitRepos`;
 }
 
-/** The recipe for a host that has no destination of its own. These are known by their hosts, and on a company's own server by their paths. */
+/**
+ * The recipe for a host that has no destination type of its own. Such hosts are recognised by their hostnames, or by their paths
+ * if they are self-hosted.
+ */
 export function findHostRecipe({ host, owner }: Repository): { readonly title: string; readonly name: string } | null {
   const recipe = (title: string, name: string) => ({ title, name });
   if (/(?:^|\.)(?:dev\.azure|visualstudio)\.com$/.test(host) || /(?:^|\/)_git$/.test(owner))

@@ -1,10 +1,10 @@
 import { type DestinationConfig, isWebhook } from "./kinds.ts";
 import { findTemplatesUsing } from "./templates-reading.ts";
 
-/** Caches, because these are asked for each message that waits, and for each silent cluster. */
+/** Caches, because these values are needed for each queued message and for each offline cluster. */
 const [addresses, pagers] = [new WeakMap<DestinationConfig, string>(), new WeakMap<DestinationConfig, boolean>()];
 
-/** What tells two receivers apart. A pager has one URL for all its services, and a key for each. */
+/** A string that distinguishes two receivers. A pager has one URL for all its services, and a key for each. */
 export function getReceiverAddress(config: DestinationConfig): string {
   if (!isWebhook(config)) return "";
   const cached =
@@ -22,7 +22,10 @@ export function isPager(config: DestinationConfig): boolean {
   return cached;
 }
 
-/** True if a resolve at one destination also serves the other. A pager's body makes its keys, so those lines must be the same too. */
+/**
+ * True if a resolve at one destination also serves the other. A pager's body template produces its keys, so those lines must be
+ * the same too.
+ */
 export function isSameReceiver(one: DestinationConfig, other: DestinationConfig): boolean {
   return getReceiverAddress(one) === getReceiverAddress(other) && getAlertKeyLines(one) === getAlertKeyLines(other);
 }

@@ -1,7 +1,7 @@
 import { isTemplate } from "../template/is-template.ts";
 import { type DestinationConfig, isWebhook } from "./kinds.ts";
 
-/** The templates of a webhook's first request that name this field of the event. */
+/** The templates of a webhook's first request that use this field of the event. */
 export function findTemplatesUsing(
   field: "app" | "alertKey" | "stage" | "production",
   config: DestinationConfig,

@@ -8,7 +8,7 @@ const listedApp = z.strictObject({
 
 const ownStages = z.array(z.string()).describe("Stages of this app, if they differ between apps").optional();
 
-/** How bad an app's failure is. See `Severity` in core/app/health.ts. */
+/** The severities of an app failure, as in the event field `harm`. See `Severity` in core/app/health.ts. */
 export const failureSeverities = ["edited", "down", "blocked"] as const;
 
 export const harmSchema = z

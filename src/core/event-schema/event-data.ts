@@ -177,7 +177,7 @@ export const eventDataSchema = z.strictObject({
 });
 export type EventData = z.infer<typeof eventDataSchema>;
 
-/** The data that templates and CEL read: the event plus the annotations, which are sent only if a template names them. */
+/** The data that CEL filters and templates read: the event plus the annotations, which are sent only if a template uses them. */
 export const filterDataSchema = eventDataSchema.extend({
   ...appDataSchema.shape,
   harm: harmSchema,

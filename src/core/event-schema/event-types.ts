@@ -16,7 +16,7 @@ export function isAppEvent(event: string): event is AppEvent {
   return event.startsWith("App");
 }
 
-/** True for the events that say that an outcome is still to come. */
+/** True for events that report a rollout or a problem whose outcome is still pending. */
 export function isInProgressEvent(event: string): boolean {
   return ["GitRepoDeploying", "GitRepoWaiting", "AppDeploying", "AppWaiting", "AppWarning"].includes(event);
 }

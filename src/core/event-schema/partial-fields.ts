@@ -2,13 +2,13 @@ import { appEvents, type EventType, eventTypes } from "./event-types.ts";
 
 /** Fields that only some events have. */
 export interface PartialFields {
-  /** Their full names, like `rollout.failure`. */
+  /** The full names of the fields, such as `rollout.failure`. */
   readonly names: readonly string[];
-  /** The events that can have a value there. In all others the fields are always empty. */
+  /** The events in which these fields can have a value. In all other events they are empty. */
   readonly events: readonly EventType[];
-  /** Those events in words. */
+  /** A description of `events`, for use in warnings. */
   readonly eventsText: string;
-  /** True if the other events have null there, so that a filter fails when it reads further. */
+  /** True if the fields are null in other events, so that a filter fails when it reads a nested field. */
   readonly isNull?: true;
 }
 
@@ -26,7 +26,7 @@ const rolloutEvents = [
 const rolloutsAndApps = { events: [...rolloutEvents, ...appEvents], eventsText: "app events and GitRepo rollout events" };
 const onlyEvents = (...events: EventType[]) => ({ events, eventsText: events.join(", ") });
 
-/** Which events have which fields. Warnings rest on this, so an event is listed even if it has the field only rarely. */
+/** Which events have which fields. Warnings are based on this list, so it includes events that have a field only rarely. */
 export const partialFields: readonly PartialFields[] = [
   { names: ["cluster"], events: eventsAbout("Bundle", "Cluster"), eventsText: "bundle and cluster events", isNull: true },
   { names: ["bundle"], events: eventsAbout("Bundle"), eventsText: "bundle events", isNull: true },

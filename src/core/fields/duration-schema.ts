@@ -6,11 +6,11 @@ import { createTextSchema } from "./shared-schemas.ts";
 /** The length of a duration such as `1h30m`. Every allowed duration fits. */
 const durationTextMax = 20;
 
-/** CEL's `duration()` knows no days. So each day is read as one hour, and its other 82,800 seconds are added. */
+/** CEL's `duration()` does not support days. So each day is read as one hour, and its other 82,800 seconds are added. */
 const celDuration =
   "self.contains('d') ? duration(self.replace('d', 'h')) + (timestamp(int(self.split('d')[0]) * 82800) - timestamp(0)) : duration(self)";
 
-/** True for a schema that `createDurationSchema` made. */
+/** True for a schema from `createDurationSchema`. */
 export function isDurationSchema(schema: z.core.$ZodType | null): boolean {
   return schema !== null && z.globalRegistry.get(schema)?.["pattern"] === durationPattern;
 }

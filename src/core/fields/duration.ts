@@ -1,4 +1,4 @@
-/** Days, hours, minutes, seconds, milliseconds, each at most once and in this order. `parseDuration` also refuses "". */
+/** Days, hours, minutes, seconds, milliseconds, each at most once and in this order. `parseDuration` also rejects "". */
 export const durationPattern = "^([0-9]{1,4}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,9}s)?([0-9]{1,9}ms)?$";
 
 const durationRegExp = new RegExp(durationPattern);

@@ -1,6 +1,6 @@
 /** One key of one Secret. */
 export interface SecretReference {
-  /** The Notification's own namespace, unless a ClusterNotification names one. */
+  /** The Notification's own namespace, unless a ClusterNotification specifies one. */
   readonly namespace: string;
   readonly name: string;
   readonly key: string;

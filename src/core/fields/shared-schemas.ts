@@ -20,8 +20,8 @@ export interface FieldError {
 }
 
 /**
- * Adds checks to a schema. `validate` finds a value's errors, for `check` and at run time. `cel` gives the API server the same
- * checks, as far as CEL can express them. test/e2e/crds.test.ts compares the two.
+ * Adds checks to a schema. `validate` finds a value's errors, for `signalman check` and at run time. `cel` gives the API server
+ * the same checks, as far as CEL can express them. test/e2e/crds.test.ts compares the two.
  */
 export function addValidation<S extends z.ZodType>(
   schema: S,
@@ -42,7 +42,7 @@ interface Choice<Name extends string> {
   readonly remedy?: string;
 }
 
-/** Complains unless exactly one of the fields is set. */
+/** Returns an error unless exactly one of the fields is set. */
 export function validateExactlyOne<Name extends string>(
   value: { readonly [Field in Name]?: unknown },
   { code, owner, choices, remedy = "Keep one of them." }: Choice<Name>,
@@ -74,7 +74,7 @@ interface TextOptions {
   readonly cel?: readonly CelRule[];
 }
 
-/** A string with bounds, a pattern, and an error that says what is allowed. */
+/** A string with bounds, a pattern, and an error that describes what is allowed. */
 export function createTextSchema(options: TextOptions): z.ZodString {
   const { min = 1, max, pattern, code, allowed, isSecret = false, validate, cel = [] } = options;
   const regExp = pattern === undefined ? null : new RegExp(pattern, "u");

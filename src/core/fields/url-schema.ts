@@ -62,7 +62,7 @@ export const webhookUrlSchema = createTextSchema({
   cel: [hostCel, { rule: credentialsRule, message: "a URL must not contain a username or password; use auth" }],
 });
 
-/** The path of a webhook's follow-up. Its template is checked where the names of the remembered values are known. */
+/** The path of a webhook's follow-up. Its template is validated later, when the names in `remember` are available. */
 export const webhookPathSchema = createTextSchema({
   max: limits.urlMax,
   pattern: `^([${urlCharacters}]|\\{\\{[^{}]*\\}\\})+$`,

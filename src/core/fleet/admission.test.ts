@@ -46,7 +46,7 @@ function clusterWith(deploymentNamespace: string, { namespace = "fleet-default",
   return put(changed, uid);
 }
 
-test("one counts in the namespace that its Cluster's status names, in any order, and for as long as it does", () => {
+test("a BundleDeployment counts while it is in the namespace that its Cluster's status names, in any order of arrival", () => {
   const [named, one] = [clusterWith("restored"), deployment("one", { namespace: "restored" })];
   const gone: RecordChange = { kind: "remove", recordKind: "Cluster", uid: "c0" };
   expect(deployments(named, one, one, deployment("other", { namespace: "team-a" }))).toEqual(["one"]);
@@ -57,20 +57,20 @@ test("one counts in the namespace that its Cluster's status names, in any order,
   expect(deployments(one, { kind: "remove", recordKind: "BundleDeployment", uid: "one" }, named)).toEqual([]);
 });
 
-test("the status of a tenant's Cluster lets nothing count for the platform", () => {
+test("the status of a tenant's Cluster cannot make a BundleDeployment count for the platform", () => {
   const theirs = clusterWith("team-a", { namespace: "team-a" });
   for (const clusterNamespace of ["team-a", "fleet-default"])
     expect(deployments(targeting(2), theirs, deployment("one", { namespace: "team-a", clusterNamespace }))).toEqual([]);
 });
 
-test("one on a tenant's cluster does not count for a Bundle that has all of its own, in any order", () => {
+test("a BundleDeployment on a tenant's cluster does not count for a Bundle that has all of its own, in any order", () => {
   const changes = [targeting(1), deployment("own"), deployment("guest", onTenant)];
   const turned = changes.map((_, index) => [...changes.slice(index), ...changes.slice(0, index)]);
   for (const order of [...turned, ...turned.map((it) => it.toReversed())]) expect(deployments(...order)).toEqual(["own"]);
   expect(deployments(targeting(2), deployment("guest", { ...onTenant, bundleName: "invented" }))).toEqual([]);
 });
 
-test("one on a tenant's cluster counts while the Bundle is mapped to it, and follows its changes", () => {
+test("a BundleDeployment on a tenant's cluster counts and is updated while the Bundle is mapped to that cluster", () => {
   const mapped = [deployment("own"), deployment("guest", onTenant), targeting(2)];
   expect(deployments(...mapped)).toEqual(["guest", "own"]);
   expect(viewAfter(...mapped, deployment("guest", { ...onTenant, paused: true })).bundleDeployments.get("guest")?.paused).toBe(
@@ -82,7 +82,7 @@ test("one on a tenant's cluster counts while the Bundle is mapped to it, and fol
   ).toEqual(["own"]);
 });
 
-test("a tenant's own BundleDeployment does not come to count by another label", () => {
+test("a tenant cannot make its own BundleDeployment count by changing a label", () => {
   const own = deployment("theirs", { ...onTenant, bundleNamespace: "team-a" });
   for (const labels of [onTenant, { namespace: onTenant.namespace }])
     expect(deployments(targeting(1), deployment("own"), own, deployment("theirs", labels))).toEqual(["own"]);
@@ -95,7 +95,7 @@ test("a Job or a Bundle of another namespace does not count", () => {
   expect([[...view.jobs.keys()], view.endedJobs.recent.map((it) => it.uid), view.bundles.size]).toEqual([["own"], ["own"], 0]);
 });
 
-test("a tenant's Cluster is not taken for one that lacks a BundleDeployment, unless the GitRepo reaches its namespace", () => {
+test("a tenant's Cluster is not listed as missing a BundleDeployment, unless the GitRepo targets its namespace", () => {
   const clusters = [put(cluster("c0"), "c0"), put(cluster("a2"), "a2", { namespace: "team-a" }), targeting(3)];
   const names = (...more: readonly RecordChange[]) => [...viewAfter(...clusters, ...more).clusters()].map((it) => it.name);
   expect([names(), names(deployment("guest", onTenant))]).toEqual([["c0"], ["c0", "a2"]]);

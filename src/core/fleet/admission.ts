@@ -1,13 +1,13 @@
 import { isCrossNamespace, newDeploymentRemoval } from "./cluster-namespaces.ts";
 import type { BundleDeploymentRecord, FleetRecord, RecordChange } from "./record.ts";
 
-/** The counts that decide whether the guests of one Bundle are admitted. */
+/** The counts that decide whether the cross-namespace BundleDeployments of one Bundle are admitted. */
 interface BundleCounts {
   /** The number of clusters that the Bundle targets, according to its status. */
   desired: number;
-  /** The number of the Bundle's BundleDeployments that are neither guests nor being deleted. */
+  /** The number of the Bundle's BundleDeployments that are neither cross-namespace nor being deleted. */
   trusted: number;
-  /** By uid. */
+  /** The cross-namespace BundleDeployments, by uid. */
   readonly untrusted: Map<string, BundleDeploymentRecord>;
   admitsUntrusted: boolean;
 }
@@ -15,14 +15,13 @@ interface BundleCounts {
 /**
  * Decides which BundleDeployments belong to the Bundle that their labels name. Anybody who may write a BundleDeployment can set
  * these labels.
- *
- * A guest is a BundleDeployment on a tenant's cluster that names a Bundle of another namespace. Fleet makes guests for a
- * BundleNamespaceMapping, but the tenant's agent can write the labels too. So guests are admitted only while the Bundle targets
+ * A cross-namespace BundleDeployment is on a tenant's cluster and names a Bundle of another namespace. Fleet creates these for a
+ * BundleNamespaceMapping, but the tenant's agent can write the labels too. So they are admitted only while the Bundle targets
  * more clusters than its other BundleDeployments cover.
  */
 export class CrossNamespaceAdmission {
   readonly #countsByBundle = new Map<string, BundleCounts>();
-  /** All guests by uid, admitted or not. */
+  /** All cross-namespace BundleDeployments by uid, admitted or not. */
   readonly #untrusted = new Map<string, BundleDeploymentRecord>();
 
   /** Turns an observed change into the changes to apply. `existing` is the inventory's record of the changed object. */
@@ -37,7 +36,7 @@ export class CrossNamespaceAdmission {
     return [isRejected ? newDeploymentRemoval(uid) : change, ...others];
   }
 
-  /** Adds the record to its Bundle's tally, or subtracts it. Returns the tally's key; "" if the record has no Bundle. */
+  /** Adds the record to its Bundle's counts, or subtracts it. Returns the key of the counts; "" if the record has no Bundle. */
   #updateCounts(record: FleetRecord | undefined, by: 1 | -1): string {
     if (record?.kind !== "Bundle" && record?.kind !== "BundleDeployment") return "";
     const [namespace, name] =
@@ -56,7 +55,7 @@ export class CrossNamespaceAdmission {
     return key;
   }
 
-  /** Decides again whether a Bundle admits guests. If the decision is new, returns the changes that add or remove them. */
+  /** Recomputes `admitsUntrusted`. If it has changed, returns the changes that add or remove those BundleDeployments. */
   #updateAdmission(key: string): readonly RecordChange[] {
     const counts = this.#countsByBundle.get(key);
     if (counts === undefined) return [];
@@ -68,7 +67,7 @@ export class CrossNamespaceAdmission {
   }
 }
 
-/** True if an update changes no tally. Nearly every update is like that: an agent reports on an admitted BundleDeployment. */
+/** True if an update changes no count. This is the usual case: an agent updates the status of an admitted BundleDeployment. */
 function hasSameCountedFields(record: BundleDeploymentRecord, before: FleetRecord | undefined): boolean {
   return (
     before?.kind === "BundleDeployment" && !isCrossNamespace(record) && countedFields.every((it) => record[it] === before[it])

@@ -9,7 +9,7 @@ const annotationLengthMax = 200;
 /** Annotations that tools write for themselves; kubectl's holds the whole object as it was applied. */
 const toolAnnotation = /(?:^|\.)(?:kubernetes\.io|k8s\.io|cattle\.io|helm\.sh|argoproj\.io|signalman\.dev)\//;
 
-/** The annotations that people wrote, for templates and conditions: short ones, without a password in any URL. */
+/** The users' annotations, for templates and conditions: only short ones, with passwords removed from URLs. */
 export function getUserAnnotations({ annotations }: Pick<Metadata, "annotations">): Readonly<Record<string, string>> {
   const kept = Object.entries(toStringMap(annotations)).filter(([name, text]) => {
     return !toolAnnotation.test(name) && text.length <= annotationLengthMax;

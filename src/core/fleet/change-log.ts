@@ -2,15 +2,15 @@
 const changesMax = 4_096;
 
 /**
- * A log of changed objects, so that readers can skip the others. Bounded: a reader that is too far behind gets null and reads
- * everything. Any number of readers; each remembers the version that it has seen.
+ * A log of changed objects, so that readers can skip unchanged ones. It is bounded: a reader that is too far behind gets null and
+ * must read everything. Each reader keeps the last version that it has read.
  */
 export class ChangeLog {
   #uids: string[] = [];
   /** The version before the first uid that is kept. */
   #base: number;
 
-  /** `firstVersion` keeps this log's versions apart from those of the log that it replaces. */
+  /** `firstVersion` prevents an overlap with the versions of the log that this one replaces. */
   constructor(firstVersion: number) {
     this.#base = firstVersion;
   }

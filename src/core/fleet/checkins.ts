@@ -1,8 +1,8 @@
 import { limits } from "../limits.ts";
 import type { ClusterRecord } from "./record.ts";
 
-// A cluster whose agent has missed three check-ins is **silent**, and people are told so. It is **offline** once a success may
-// leave it out, which takes longer if check-ins are frequent. A cluster that has never had an agent is **joining**.
+// There are two thresholds. After three **missed check-ins**, users are notified. A cluster is **offline** once a success may
+// exclude it, which takes longer if check-ins are frequent. A cluster that has never had an agent is **joining**.
 
 type CheckinInterval = Pick<ClusterRecord, "checkinIntervalMs">;
 
@@ -11,7 +11,7 @@ export const offlineMinMs = 2_700_000;
 /** A node reboots within this time, and its agent with it. */
 const missedCheckinsMinMs = 300_000;
 
-/** The time without a check-in after which a cluster is silent. */
+/** The time without a check-in after which a cluster is reported for missed check-ins. */
 export function getMissedCheckinsMs({ checkinIntervalMs }: CheckinInterval): number {
   return Math.max(3 * checkinIntervalMs, missedCheckinsMinMs);
 }
@@ -26,12 +26,12 @@ export function getCheckinGapMaxMs({ checkinIntervalMs }: CheckinInterval): numb
   return checkinIntervalMs + limits.checkinLateMs;
 }
 
-/** True if the cluster has checked in once, and is silent by its last check-in. */
+/** True if the cluster has checked in at least once, and its last check-in is older than `getMissedCheckinsMs`. */
 export function hasMissedCheckins(cluster: CheckinInterval & Pick<ClusterRecord, "lastSeenMs">, now: number): boolean {
   return cluster.lastSeenMs !== 0 && now >= cluster.lastSeenMs + getMissedCheckinsMs(cluster);
 }
 
-/** The last check-in that proves that the agent was running; 0 if there is none. An estimate only dates a silence. */
+/** The last check-in that proves that the agent was running; 0 if there is none. An estimated time is no proof. */
 export function getProvenCheckinMs(cluster: ClusterRecord | null): number {
   return cluster === null || cluster.isLastSeenEstimated === true ? 0 : cluster.lastSeenMs;
 }

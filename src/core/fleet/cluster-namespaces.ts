@@ -4,15 +4,14 @@ import { getClusterKey, toObjectKey } from "./record-key.ts";
 import type { BundleDeploymentRecord, ClusterRecord, FleetRecord, RecordChange } from "./record.ts";
 
 const namespaceMax = 63;
-/** Fleet hashes only the start of a cluster's key. */
+/** Fleet hashes only a prefix of a cluster's key. */
 const hashedKeyMax = 100;
 
 /**
- * Passes on only the BundleDeployments that are in the namespace of the cluster that their labels name. A cluster's agent reads
- * no other namespace.
- *
+ * Admits only the BundleDeployments that are in the namespace of the cluster that their labels name. A cluster's agent reads no
+ * other namespace.
  * Fleet computes that namespace's name, but keeps a different name if the Cluster's status already has one. A tenant can write
- * its own Clusters, so their status is not trusted for a guest (`isCrossNamespace`).
+ * its own Clusters, so their status is not trusted for a cross-namespace BundleDeployment.
  */
 export class ClusterNamespaceFilter {
   /** The Clusters whose `status.namespace` is not the computed name, by `namespace/name`. */
@@ -24,14 +23,14 @@ export class ClusterNamespaceFilter {
   readonly #misplaced = new Map<string, Map<string, BundleDeploymentRecord>>();
   readonly #clusterKeyByUid = new Map<string, string>();
 
-  /** Turns an observed change into the changes to pass on. `existing` is the inventory's record of the changed object. */
+  /** Turns an observed change into the changes to apply. `existing` is the inventory's record of the changed object. */
   filterChange(change: RecordChange, existing: FleetRecord | undefined): readonly RecordChange[] {
     const record = change.kind === "put" ? change.record : undefined;
     if (record?.kind === "Cluster") return [change, ...this.#updateCluster(record, record)];
     if (existing?.kind === "Cluster") return [change, ...this.#updateCluster(existing, undefined)];
     const wasMisplaced = this.#deleteMisplaced(change.kind === "put" ? change.record.uid : change.uid);
     if (record?.kind !== "BundleDeployment") return [change];
-    // Nearly every change is an agent's report on a known BundleDeployment, so the hash is not computed again for these.
+    // Nearly every change is a status update of an admitted BundleDeployment, which does not need the hash to be computed again.
     const isAlreadyChecked = !wasMisplaced && existing?.kind === "BundleDeployment" && hasSameLocation(record, existing);
     if (isAlreadyChecked || isComputedNamespace(record.namespace, record.clusterNamespace, record.clusterName)) return [change];
     if (isCrossNamespace(record)) return [newDeploymentRemoval(record.uid)];
@@ -41,7 +40,9 @@ export class ClusterNamespaceFilter {
     return [this.#admitOrRemove(record)];
   }
 
-  /** Notes a Cluster's `status.namespace`, and returns the changes for its strays. `current` is undefined after a deletion. */
+  /**
+   * Records `status.namespace`, and returns the changes for misplaced BundleDeployments. `current` is undefined after a deletion.
+   */
   #updateCluster({ namespace, name, uid }: ClusterRecord, current: ClusterRecord | undefined): readonly RecordChange[] {
     const key = toObjectKey(namespace, name);
     const previous = this.#renamed.get(key);
@@ -72,7 +73,7 @@ export function newDeploymentRemoval(uid: string): RecordChange {
   return { kind: "remove", recordKind: "BundleDeployment", uid };
 }
 
-/** A guest is a BundleDeployment on a tenant's cluster that names a Bundle of another namespace. */
+/** True for a BundleDeployment on a tenant's cluster that names a Bundle of another namespace. */
 export function isCrossNamespace({ clusterNamespace, bundleNamespace }: BundleDeploymentRecord): boolean {
   return clusterNamespace !== bundleNamespace && !isPlatformNamespace(clusterNamespace);
 }
@@ -83,10 +84,7 @@ function hasSameLocation(one: BundleDeploymentRecord, other: BundleDeploymentRec
   );
 }
 
-/**
- * True for `cluster-NAMESPACE-NAME-HASH`, as Fleet's `clusterNamespace` makes it. Test environments and their recordings lack the
- * hash.
- */
+/** True for `cluster-NAMESPACE-NAME-HASH`, as Fleet computes it. Test environments and their recordings omit the hash. */
 export function isComputedNamespace(namespace: string, clusterNamespace: string, clusterName: string): boolean {
   const plain = `cluster-${clusterNamespace}-${clusterName}`;
   if (namespace === plain) return true;
@@ -94,7 +92,7 @@ export function isComputedNamespace(namespace: string, clusterNamespace: string,
   return namespace === truncateName(`${plain}-${hash("sha256", key, "hex").slice(0, 12)}`);
 }
 
-/** Fleet's `SafeConcatName` cuts a long name after a letter or a digit if it can, and fills it up with a hash. */
+/** Like Fleet's `SafeConcatName`: truncates a long name after a letter or a digit if possible, and pads it with a hash. */
 function truncateName(name: string): string {
   if (name.length <= namespaceMax) return name;
   const start = name.slice(0, /[a-z0-9]/.test(name.charAt(56)) ? 57 : 56);

@@ -8,7 +8,7 @@ export function deflateJson(value: unknown): string {
   return deflateRawSync(JSON.stringify(value)).toString("base64");
 }
 
-/** Unpacks a text from `deflateJson`; null for any other text. */
+/** The inverse of `deflateJson`; null for invalid input. */
 export function inflateJson(base64: string): unknown {
   try {
     return JSON.parse(inflateRawSync(Buffer.from(base64, "base64"), { maxOutputLength: inflatedBytesMax }).toString());

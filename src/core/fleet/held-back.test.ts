@@ -37,7 +37,7 @@ test.each([
   expect(readHeldBackClusters({ spec, status })).toEqual(heldBack);
 });
 
-test("before 0.16, clusters behind the stop may wait although they are counted as ready", () => {
+test("before 0.16, clusters in later partitions may wait although they are counted as ready", () => {
   const status = { partitions: [partition("staging"), partition("prod")], unavailablePartitions: 1 };
   expect(readHeldBackClusters({ spec: {}, status })).toEqual({
     partition: "staging",
@@ -59,7 +59,7 @@ test("a cluster in no partition waits although Fleet has not stopped", () => {
   });
 });
 
-test("behind the stop, a cluster that has applied what Fleet wants is known only from 0.16 on", () => {
+test("in a later partition, a cluster that has applied the desired id is detected only from 0.16 on", () => {
   const prod = { count: 1, summary: { outOfSync: 1, nonReadyResources: [{ name: "z", bundleState: "OutOfSync" }] } };
   const status = { partitions: [partition("staging", "a"), prod], unavailablePartitions: 1 };
   expect(readHeldBackClusters({ spec, status })).toEqual({
@@ -72,7 +72,7 @@ test("behind the stop, a cluster that has applied what Fleet wants is known only
   expect(readHeldBackClusters({ spec: {}, status })?.current).toEqual([]);
 });
 
-test("behind the stop, a cluster that waits for a dependency has not got the change either", () => {
+test("in a later partition, a cluster that waits for a dependency has not received the change either", () => {
   const waiting = {
     desiredReady: 2,
     ready: 1,

@@ -9,7 +9,7 @@ export interface HeldBackClusters {
   readonly partition: string;
   /** `namespace/name` of the clusters that are known to wait. */
   readonly clusters: readonly string[];
-  /** The unreached clusters that are known to have applied what Fleet wants. A different staged id on them is outdated. */
+  /** The unreached clusters that are known to have applied the desired id. A different staged id on them is outdated. */
   readonly current: readonly string[];
   /** The unreached clusters that are known to have no BundleDeployment yet. */
   readonly missing: readonly string[];
@@ -17,7 +17,7 @@ export interface HeldBackClusters {
   readonly isComplete: boolean;
 }
 
-/** Reads from a Bundle which clusters are held back; null if every cluster has the staged id that Fleet wants there. */
+/** Reads from a Bundle which clusters are held back; null if Fleet has staged the desired id on every cluster. */
 export function readHeldBackClusters({ spec, status }: { spec: RawObject; status: RawObject }): HeldBackClusters | null {
   const partitions = toArray(status["partitions"]).map(toObject);
   const stopIndex = findStopIndex(status, partitions);
@@ -26,7 +26,7 @@ export function readHeldBackClusters({ spec, status }: { spec: RawObject; status
   );
   if (unreached.length === 0) return null;
   const clusters = unreached.flatMap((it) => it.names);
-  // No object shows Fleet's version. This field has a default from 0.16 on, the first version that counts by the wanted id.
+  // No object shows Fleet's version. This field has a default from 0.16 on, the first version that counts by the desired id.
   const countsByWantedId = spec["targetCustomizationMode"] !== undefined;
   const isComplete = countsByWantedId && unreached.every((it) => it.names.length >= it.count);
   const current = countsByWantedId ? unreached.flatMap((it) => it.current) : [];
@@ -57,7 +57,7 @@ function isUnavailable(partition: RawObject): boolean {
   return toNumber(partition["count"]) - available > toNumber(partition["maxUnavailable"]);
 }
 
-/** Of `total` clusters, `count` have not applied the id that Fleet wants there. */
+/** Of `total` clusters, `count` have not applied their desired id. */
 interface WaitingClusters {
   readonly total: number;
   readonly count: number;

@@ -42,11 +42,11 @@ describe("a HelmOp as the core sees it", () => {
   });
 
   test.each(["https://github.com/acme", "https://github.com/acme/charts", "oci://github.com/acme/charts"])(
-    "%s is never taken for a repository with commits",
+    "%s is never mistaken for a repository with commits",
     (repo) => expect(parseRepository(helmOp({ repo, chart: "shop", version: "1.2.3" }).repo)).toBeNull(),
   );
 
-  test("a version that Fleet does not find is refused as a commit is", () => {
+  test("a version that Fleet does not find is rejected like a commit", () => {
     const { commit, pollingCommit, accepted } = helmOp(
       { repo: oci, version: "9.9.9" },
       { version: "1.2.3", conditions: [refusal] },
@@ -74,7 +74,7 @@ describe("a HelmOp as the core sees it", () => {
     };
     expect(of("repo-name")).toEqual(["shop", "4f2a91c"]);
     expect(of("fleet-helm-name", { helm: { ...classic, version: "1.2.3" } })).toEqual(["helmop/shop", "1.2.3"]);
-    // A recording may have left it out.
+    // A recording may omit it.
     expect(of("fleet-helm-name")).toEqual(["helmop/shop", null]);
     expect(of("other")).toBeNull();
   });

@@ -10,7 +10,7 @@ const prefix = "helmop/";
 const versionMax = 64;
 const listedVersionsMax = 4;
 
-/** What sentences call a source and its commits. */
+/** The nouns that messages use for a source and its commits. */
 export interface SourceTerms {
   readonly source: "GitRepo" | "HelmOp";
   readonly commit: "commit" | "version";
@@ -22,16 +22,14 @@ export function getSourceTerms(recordName: string): SourceTerms {
   return getHelmOpName(recordName) === null ? gitTerms : { source: "HelmOp", commit: "version" };
 }
 
-/**
- * `fleet-default/shop`, or `fleet-default/helmop/shop` with the kind in any spelling that kubectl takes; null if it is neither.
- */
+/** Parses `fleet-default/shop`, or `fleet-default/helmop/shop` in any spelling that kubectl accepts; otherwise null. */
 export function parseSourceName(text: string): { readonly namespace: string; readonly name: string } | null {
   const [, namespace, helmOp, name] = /^([^/\s]+)\/([hH]elm[oO]ps?\/)?([^/\s]+)$/.exec(text) ?? [];
   if (namespace === undefined || name === undefined) return null;
   return { namespace, name: helmOp === undefined ? name : toHelmOpRecordName(name) };
 }
 
-/** Like `parseSourceName`, and also takes the forms of kubectl: NAME, gitrepo/NAME and helmop/NAME. Their namespace is "". */
+/** Like `parseSourceName`, but also accepts kubectl's forms: NAME, gitrepo/NAME and helmop/NAME. Their namespace is "". */
 export function parseSourceNameOrBare(text: string): ReturnType<typeof parseSourceName> {
   const [, kind = "", name] = /^(?:(gitrepo|helmop)s?(?:\.fleet\.cattle\.io)?\/)?([^/\s]+)$/i.exec(text) ?? [];
   if (name === undefined) return parseSourceName(text);
@@ -43,7 +41,6 @@ export function parseFullOrBareName(text: string): ReturnType<typeof parseSource
   return parseSourceName(text) ?? parseSourceNameOrBare(text);
 }
 
-/** The kind of the record that an object of this kind makes. */
 export function toRecordKind(kind: FleetObjectKind): FleetKind {
   return kind === "HelmOp" ? "GitRepo" : kind;
 }
@@ -74,7 +71,7 @@ export function readSourceName(labels: RawObject): string {
   return gitRepo === "" && helmOp !== "" ? toHelmOpRecordName(helmOp) : gitRepo;
 }
 
-/** The label selector for the Bundles and BundleDeployments of which `readSourceName` gives this name. */
+/** The label selector for the Bundles and BundleDeployments for which `readSourceName` returns this name. */
 export function buildSourceSelector(recordName: string): string {
   const helmOp = getHelmOpName(recordName);
   return helmOp === null ? `fleet.cattle.io/repo-name=${recordName}` : `fleet.cattle.io/fleet-helm-name=${helmOp}`;
@@ -83,14 +80,14 @@ export function buildSourceSelector(recordName: string): string {
 export interface HelmChart {
   /** `oci://registry.example.com/charts/shop`, or address and chart: `https://charts.example.com shop`. Never a git address. */
   readonly name: string;
-  /** As written: "1.2.3", "1.x" or "" for the newest one. */
+  /** As in the spec: "1.2.3", "1.x", or "" for the newest version. */
   readonly version: string;
-  /** False if it is left to Fleet to find the version. */
+  /** False if Fleet has to resolve the version. */
   readonly isExact: boolean;
   readonly isTarball: boolean;
 }
 
-/** The chart of `spec.helm`. A tarball's version is only in its file name, so its address changes and is left out of `name`. */
+/** Reads `spec.helm`. A tarball's version is only in its file name, so its address changes and is omitted from `name`. */
 export function readHelmChart(helm: RawObject): HelmChart {
   const [repo, chart] = [toSafeUrl(helm["repo"]).replace(/\/+$/, ""), toSafeUrl(helm["chart"])];
   const [, name, version] = /([^/]+?)(?:-(v?\d+\.\d[^/]*))?\.tgz$/i.exec(chart) ?? [];
@@ -109,7 +106,7 @@ export function isExactVersion(text: string): boolean {
   return text.length <= versionMax && /^v?\d+\.\d+\.\d+(?:[-+][-+.0-9a-z]+)?$/i.test(text);
 }
 
-/** `1.0.0, 1.1.0`: the versions of a set of clusters, in the place of one commit. */
+/** `1.0.0, 1.1.0`: the versions of a set of clusters, shown instead of a commit. */
 export function formatVersionSet(versions: ReadonlySet<string>): string {
   const listed = [...versions].toSorted().slice(0, listedVersionsMax).join(", ");
   return versions.size > listedVersionsMax ? `${listed} and ${versions.size - listedVersionsMax} more` : listed;

@@ -8,7 +8,7 @@ export function hasHelmValues(spec: RawObject): boolean {
   return Boolean(spec["valuesHash"]) || hasValuesFromCluster(spec) || listHelmOptions(spec).some((it) => Boolean(it["values"]));
 }
 
-/** Set if a Bundle has Helm values that it does not show, and all of them are from git. */
+/** undefined unless a Bundle has Helm values that its spec does not show, and all of them are from git. */
 export function readGitValuesScope(spec: RawObject): GitValuesScope | undefined {
   if (!spec["valuesHash"] || hasValuesFromCluster(spec)) return undefined;
   // A target whose values were moved keeps an empty `helm`.

@@ -29,7 +29,7 @@ export interface GitRepoView {
   /** By uid. */
   readonly bundles: ReadonlyMap<string, BundleRecord>;
   readonly bundleDeployments: ReadonlyMap<string, BundleDeploymentRecord>;
-  /** Notes the uid of each Bundle and BundleDeployment that was added, changed or deleted. */
+  /** Logs the uid of each Bundle and BundleDeployment that was added, changed or deleted. */
   readonly changes: Pick<ChangeLog, "version" | "getChangesSince">;
   /** The cluster of a BundleDeployment; null if it is not known (yet). */
   getCluster(deployment: DeploymentLocation): ClusterRecord | null;
@@ -46,8 +46,7 @@ interface GitRepoObjects {
 }
 
 /**
- * All of Fleet's records, found from a GitRepo in O(its own objects). One change costs O(1), a Cluster's O(GitRepos on it).
- *
+ * An index of all Fleet records. Reading a GitRepo costs O(its objects). A change costs O(1), or for a Cluster O(GitRepos on it).
  * A GitRepo that was deleted and created again has another uid. Jobs stay with the uid that owns them. Bundles and
  * BundleDeployments belong to the GitRepo that has the name now.
  */
@@ -68,7 +67,7 @@ export class Inventory {
   readonly #pool = new StringPool();
   #scopesCreated = 0;
 
-  /** Applies one change and returns the uids of the affected GitRepos, which must be judged again. */
+  /** Applies one change and returns the uids of the affected GitRepos, which must be evaluated again. */
   apply(change: RecordChange): ReadonlySet<string> {
     const affected = new Set<string>();
     for (const filtered of this.#clusterNamespaces.filterChange(change, this.getRecord(change))) {
@@ -251,7 +250,7 @@ export class Inventory {
     if (scope.gitRepo === null && scope.bundles.size === 0 && scope.bundleDeployments.size === 0) this.#scopes.delete(key);
   }
 
-  /** Ended Jobs are remembered as long as their GitRepo exists. */
+  /** Ended Jobs are kept as long as their GitRepo exists. */
   #deleteOrphanedJobs(namespace: string, gitRepoUid: string): void {
     if (this.#records.get(gitRepoUid)?.namespace !== namespace) this.#jobs.deleteEnded(namespace, gitRepoUid);
   }
@@ -286,8 +285,8 @@ export class Inventory {
 }
 
 /**
- * The namespaces whose clusters a GitRepo is seen to target. BundleNamespaceMappings are not watched, so this goes by the
- * clusters that have a BundleDeployment, and by the clusters for which a Bundle says that one is missing.
+ * The namespaces whose clusters a GitRepo is seen to target. BundleNamespaceMappings are not watched, so this uses the clusters
+ * that have a BundleDeployment, and the clusters for which a Bundle reports a missing one.
  */
 function listTargetedNamespaces({ gitRepo, bundles, bundleDeployments }: GitRepoObjects): ReadonlySet<string> {
   const named = [...bundles.values()].flatMap((it) => it.heldBack?.missing ?? []).map((key) => key.slice(0, key.indexOf("/")));

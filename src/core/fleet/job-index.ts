@@ -1,7 +1,7 @@
 import type { JobRecord } from "./record.ts";
 import { toObjectKey } from "./record-key.ts";
 
-/** Ended Jobs that are remembered for each GitRepo: Fleet deletes a successful one within milliseconds. */
+/** The number of ended Jobs that are kept for each GitRepo. Fleet deletes a successful Job within milliseconds. */
 const endedJobsMax = 10;
 
 /** A GitRepo's Jobs in the order in which they were seen to end, deleted ones too. `count` counts all; `recent` is bounded. */
@@ -41,7 +41,7 @@ export class JobIndex {
     this.#jobs.get(toObjectKey(namespace, gitRepoUid))?.present.delete(uid);
   }
 
-  /** Forgets the ended Jobs of a GitRepo that does not exist. Does nothing while one of its Jobs still exists. */
+  /** Drops the ended Jobs of a GitRepo that does not exist. Does nothing while one of its Jobs still exists. */
   deleteEnded(namespace: string, gitRepoUid: string): void {
     if (this.get(namespace, gitRepoUid).present.size === 0) this.#jobs.delete(toObjectKey(namespace, gitRepoUid));
   }

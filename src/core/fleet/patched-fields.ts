@@ -17,14 +17,14 @@ export function formatPatchedFields(patch: unknown): string {
 export interface ModifiedResource {
   readonly apiVersion: string;
   readonly kind: string;
-  /** "" for a resource of the whole cluster. */
+  /** "" for a cluster-scoped resource. */
   readonly namespace: string;
   readonly name: string;
   /** The fields that differ, as JSON Pointers (RFC 6901): `/metadata/labels/example.com~1team`. */
   readonly pointers: readonly string[];
 }
 
-/** Fleet lists ten resources at most. A pointer cannot be cut, so a longer one is left out. */
+/** Fleet lists ten resources at most. A pointer cannot be truncated, so a longer one is omitted. */
 const modifiedMax = { resources: 10, pointers: 20, pointerLength: 400 };
 
 /** The entries of `status.modifiedStatus` whose fields are known. A missing or an extra resource has none. */

@@ -69,7 +69,7 @@ export function projectBundleDeployment(
   };
 }
 
-/** The version that the cluster is to run. A paused cluster still runs the former version, so the staged options come first. */
+/** The cluster's desired version. A paused cluster still runs the previous version, so the staged options take precedence. */
 function readStagedVersion(spec: RawObject): Pick<BundleDeploymentRecord, "chartVersion" | "variant"> {
   const options = toObject(spec["stagedOptions"] ?? spec["options"]);
   const [chartVersion, variant] = [toName(toObject(options["helm"])["version"]), computeVariant(options)];

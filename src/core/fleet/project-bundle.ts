@@ -70,7 +70,7 @@ export function readHelmRelease(spec: RawObject): Pick<BundleRecord, "releaseNam
 /** The number of a Bundle's labels that are kept. They are stored, so that a filter can read them after the Bundle is deleted. */
 const labelsMax = 20;
 
-/** The labels that people wrote. Fleet's and Rancher's labels are left out: one of them changes with every commit. */
+/** Fleet's and Rancher's labels are omitted, because one of them changes with every commit. */
 function readUserLabels(labels: RawObject): Pick<BundleRecord, "labels"> {
   const userLabels = Object.entries(toStringMap(labels)).filter(([name]) => !/(?:^|\.)cattle\.io\//.test(name));
   return userLabels.length === 0 ? {} : { labels: Object.fromEntries(userLabels.slice(0, labelsMax)) };

@@ -14,7 +14,7 @@ export function projectClusterGroup(object: RawObject): ClusterGroupRecord | nul
   return { kind: "ClusterGroup", uid, namespace, name, selector: parseClusterSelector(toObject(object["spec"])["selector"]) };
 }
 
-/** Fleet leaves out a group whose selector is absent or does not parse: it then has no clusters. */
+/** null if the selector is absent or invalid. Fleet ignores such a group, so it has no clusters. */
 export function parseClusterSelector(raw: unknown): LabelSelector | null {
   if (raw === undefined || raw === null) return null;
   const { matchLabels, matchExpressions } = toObject(raw);

@@ -41,8 +41,8 @@ export function projectCluster(
 }
 
 /**
- * Fleet clears `lastSeen` when it redeploys an agent, and dates that in the condition `Imported` (fleet-facts §2.4). The reports
- * of the former agent stay, which distinguishes the cluster from a new one.
+ * Fleet clears `lastSeen` when it redeploys an agent, and records the time in the condition `Imported` (fleet-facts §2.4). The
+ * counts from the previous agent stay, which distinguishes the cluster from a new one.
  */
 function readCheckin(status: RawObject, creationMs: number): Pick<ClusterRecord, "lastSeenMs" | "isLastSeenEstimated"> {
   const lastSeenMs = parseTimeMs(toObject(status["agent"])["lastSeen"]);

@@ -35,7 +35,7 @@ export function projectHelmOp(object: RawObject): GitRepoRecord | null {
     pollingDisabled: true,
     lastPollingMs: 0,
     commit,
-    // A version that Fleet refuses appears only in this field, like a GitRepo's refused commit.
+    // A version that Fleet rejects appears only in this field, like a GitRepo's rejected commit.
     pollingCommit: chart.version || commit,
     webhookCommit: "",
     lastWebhookMs: 0,
@@ -48,7 +48,7 @@ export function projectHelmOp(object: RawObject): GitRepoRecord | null {
   };
 }
 
-/** Reads the chart's version from the spec of a HelmOp's Bundle. A recording may have left the chart out. */
+/** Reads the chart's version from the spec of a HelmOp's Bundle. A recording may omit the chart. */
 export function readBundleChartVersion(spec: RawObject): Pick<BundleRecord, "commit" | "awaitsVersion"> {
   const { name, version, isExact } = readHelmChart(toObject(spec["helm"]));
   return isExact ? { commit: version } : { commit: null, ...(name !== "" && { awaitsVersion: true }) };

@@ -17,7 +17,7 @@ function toFolder(path: string): string {
   return patterns.slice(0, patterns.findLastIndex((it) => it !== "*") + 1).join("/");
 }
 
-/** Returns a test for the folders that are one of `paths`. */
+/** Returns a predicate that is true for a folder that matches one of `paths`. */
 export function createFolderMatcher(paths: readonly string[]): (folder: string) => boolean {
   const all = new Set(paths);
   const patterns = [...all].filter((it) => it.includes("*")).map((it) => it.split("/"));
@@ -30,7 +30,7 @@ export function createFolderMatcher(paths: readonly string[]): (folder: string) 
   };
 }
 
-/** True if the name fits a pattern with `*`. It uses no regular expression, which could take very long with many wildcards. */
+/** Avoids a regular expression, which could take very long with many wildcards. */
 function matchesWildcard(pattern: string, name: string): boolean {
   let end = 0;
   return `/${pattern}/`.split("*").every((part) => {

@@ -26,7 +26,7 @@ export interface ProjectOptions {
   readonly kind?: FleetObjectKind | undefined;
   /** Fleet's `agentCheckinInterval`, which is in no watched object; absent: Fleet's default. */
   readonly checkinIntervalMs?: number | undefined;
-  /** Remembers from earlier objects which errors may quote a Secret. A caller that reads errors shares one for all kinds. */
+  /** Tracks, from earlier objects, which errors may quote a Secret. A caller that reads errors must share one for all kinds. */
   readonly secretValueTracker?: SecretValueTracker | undefined;
   /** Reads a Bundle's files (kubernetes/versions). Without it, Bundles have no versions. */
   readonly readContent?: BundleContentReader | undefined;

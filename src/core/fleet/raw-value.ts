@@ -89,7 +89,7 @@ export function toStringMap(value: unknown): Readonly<Record<string, string>> {
 // oxlint-disable-next-line no-control-regex -- matches them on purpose: C0 but \t and \n, DEL, C1, bidirectional overrides
 const controlCharacters = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u202a-\u202e\u2066-\u2069]/g;
 
-/** Cuts a text by code points, and removes control characters except line feed and tab. */
+/** Truncates a text by code points, and replaces control characters except line feed and tab. */
 export function sanitizeText(text: string, codePointsMax: number): string {
   return truncate(text, codePointsMax).replace(controlCharacters, " ").toWellFormed();
 }

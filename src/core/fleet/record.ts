@@ -24,14 +24,14 @@ export interface GitRepoRecord {
   readonly namespace: string;
   readonly name: string;
   readonly labels: Readonly<Record<string, string>>;
-  /** Only annotations that people wrote (`getUserAnnotations`). Untrusted. */
+  /** Only the users' annotations (`getUserAnnotations`). Untrusted. */
   readonly annotations: Readonly<Record<string, string>>;
   /** The annotation `signalman.dev/suspend: "true"`. */
   readonly suspended: boolean;
   readonly creationMs: number;
   readonly deleting: boolean;
   readonly generation: number;
-  /** `spec.repo` as written, but without a user and a password: it goes to every receiver. Untrusted. */
+  /** `spec.repo` without a user and a password, because it is sent to every receiver. Untrusted. */
   readonly repo: string;
   /** "" if unset (Fleet then uses "master"). */
   readonly branch: string;
@@ -111,7 +111,7 @@ export interface JobRecord {
   readonly shard: string;
 }
 
-/** One of Fleet's targets whose name, or whose ClusterGroup, plainly names a stage. */
+/** One of Fleet's targets whose name, or whose ClusterGroup, clearly names a stage. */
 export interface StageTarget {
   readonly stage: string;
   /** True for an entry of `targetCustomizations` in a fleet.yaml, and false for a target of the GitRepo. */
@@ -133,9 +133,9 @@ export interface BundleRecord {
    * matches any version that the HelmOp shows.
    */
   readonly commit: string | null;
-  /** Set if a HelmOp's Bundle has a range in place of a version. */
+  /** Set if a HelmOp's Bundle has a range instead of a version. */
   readonly awaitsVersion?: true;
-  /** The labels that people wrote, in its fleet.yaml or on its GitRepo. Absent if there are none. Untrusted. */
+  /** The users' labels, from its fleet.yaml or its GitRepo. Absent if there are none. Untrusted. */
   readonly labels?: Readonly<Record<string, string>>;
   /** The labels that name the commits of applications which the Bundle deploys (`source-labels.ts`). */
   readonly sourceLabels?: Readonly<Record<string, string>>;
@@ -149,7 +149,7 @@ export interface BundleRecord {
   readonly isConfiguration?: true;
   /** The names that Bundles of this Bundle's subfolders would have. Fleet puts their files into this Bundle too. */
   readonly below?: readonly string[];
-  /** A hash of the files that lie in none of `below`, if there is any such folder. "" if no file at all can be deployed. */
+  /** A hash of the files outside the folders of `below`, if there is any such folder. "" if no file at all can be deployed. */
   readonly ownFiles?: string | undefined;
   /** The names of the images that only Jobs and CronJobs have. */
   readonly jobImages?: readonly string[];
@@ -165,14 +165,14 @@ export interface BundleRecord {
   readonly deleting: boolean;
   /** `metadata.deletionTimestamp`, in whole seconds. Set only while `deleting`. */
   readonly deletionMs?: number;
-  /** Set if the Bundle was deleted by hand, and this record only stands for it (tombstones.ts). */
+  /** Set if the Bundle was deleted manually, and this record replaces it (tombstones.ts). */
   readonly isTombstone?: true;
   /** The GitRepo's `forceSyncGeneration` when a Job last wrote the Bundle. Absent if it is 0. */
   readonly forceSyncGeneration?: number;
   readonly generation: number;
   readonly observedGeneration: number;
   readonly paused: boolean;
-  /** null if the rollout strategy holds back the change from no cluster. */
+  /** null if the rollout strategy delays the change for no cluster. */
   readonly heldBack: HeldBackClusters | null;
   readonly desiredReady: number;
   /** `spec.correctDrift.enabled`. */
@@ -222,7 +222,7 @@ export interface BundleDeploymentRecord {
   readonly ready: ConditionRecord | null;
   /** The time of the agent's last change, by its clock: the newest `lastUpdateTime` of the conditions; 0 if there is none. */
   readonly reportedMs: number;
-  /** Names the worst resource of `status.nonReadyStatus` or `modifiedStatus`, and what it lacks; "" if there is none. */
+  /** Names the worst resource of `status.nonReadyStatus` or `modifiedStatus`, and its problem; "" if there is none. */
   readonly resourceMessage: ErrorText;
   /** Absent if no field of a live resource is known to differ. */
   readonly modified?: readonly ModifiedResource[];
@@ -230,7 +230,7 @@ export interface BundleDeploymentRecord {
   readonly hasMissingResource?: true;
   /** Set if a workload is missing, or has too few available Pods. A rollout whose old Pods still serve does not count. */
   readonly hasOutage?: true;
-  /** Set if nothing is wrong but that workloads lack Pods, and each still has at least half of them available. */
+  /** Set if the only problem is that workloads have too few Pods, and each still has at least half of them available. */
   readonly isHalfAvailable?: true;
   /** True if a `nonReadyStatus[].summary.error` is set: failed, not progressing. */
   readonly resourceError: boolean;

@@ -7,7 +7,7 @@ import type { BundleDeploymentRecord } from "./record.ts";
 interface ResourceStatuses {
   readonly nonReady: readonly RawObject[];
   readonly differing: readonly RawObject[];
-  /** True if Fleet has left entries out, because there were too many. */
+  /** True if Fleet has omitted entries, because there were too many. */
   readonly isIncomplete: boolean;
 }
 
@@ -16,7 +16,7 @@ type ResourceProblems = Pick<
   "resourceMessage" | "resourceError" | "hasMissingResource" | "hasOutage" | "isHalfAvailable" | "otherUnreadyCount"
 >;
 
-/** What the agent says is wrong with a release's resources. An outage is named first, so that nothing lesser hides it. */
+/** The problems that the agent reports for a release's resources. An outage is named first, so that no minor problem hides it. */
 export function readResourceProblems(
   { nonReady, differing, isIncomplete }: ResourceStatuses,
   source: ErrorSource,
@@ -55,7 +55,7 @@ function isWorkload(entry: RawObject): boolean {
   return workloadKinds.has(entry["kind"]);
 }
 
-/** How Kubernetes and Fleet say that Pods are lacking. A rollout whose old Pods still serve has other words. */
+/** The messages of Kubernetes and Fleet for too few Pods. A rollout whose old Pods still serve has other messages. */
 const tooFewPods = /does not have minimum availability|^(?:Available|Ready|Replicas): /;
 
 function isUnavailable(entry: RawObject): boolean {

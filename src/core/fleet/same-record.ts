@@ -17,7 +17,7 @@ export function isSameValue(one: unknown, other: unknown): boolean {
   if (names.length !== otherNames.length) return false;
   const values = Object.values(one);
   const otherValues = Object.values(other);
-  // The fields nearly always have the same order, and reading them by place takes half the time of reading them by name.
+  // The fields nearly always have the same order, and reading them by index takes half the time of reading them by name.
   return names.every((name, index) => {
     const otherName = otherNames[index] ?? name;
     if (name === otherName) return isSameValue(values[index], otherValues[index]);

@@ -1,6 +1,6 @@
 import { hash } from "node:crypto";
 
-/** The length of `toShortHash`. Each hash is compared with few others, such as the lines of one file, so 24 bits are enough. */
+/** Each hash is compared with few others, such as the lines of one file, so 24 bits are enough. */
 export const shortHashLength = 4;
 
 export function toShortHash(text: string): string {

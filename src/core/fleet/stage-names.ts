@@ -1,4 +1,4 @@
-/** The usual names of stages, in the order in which a change passes them. The empty row is for all other names. */
+/** The common names of stages, in promotion order. The empty row is for all other names. */
 const commonNames: readonly (readonly string[])[] = [
   ["dev", "devel", "develop", "development", "sandbox"],
   ["test", "testing", "tst", "qa", "int", "integration", "sit", "nonprod"],
@@ -10,7 +10,7 @@ const commonNames: readonly (readonly string[])[] = [
 ];
 const rankByName = new Map(commonNames.flatMap((names, rank) => names.map((it) => [it, rank] as const)));
 
-/** Further spellings, each with its usual name. They count in the name of a stage, but are never split off an app's name. */
+/** Further spellings, each with its common name. They count in the name of a stage, but are never split off an app's name. */
 const rareSpellings = new Map([
   ...["nonproduction", "nonprd", "nprod", "nprd"].map((it) => [it, "nonprod"] as const),
   ...["pprod", "pprd"].map((it) => [it, "preprod"] as const),
@@ -23,11 +23,11 @@ export const unknownStageRank = commonNames.length - 2;
 const alsoInAppNames = new Set(
   "dev devel develop development sandbox test testing qa int integration sit acc stage live".split(" "),
 );
-/** Those of them that are plain at the end of a name, as in `shop-dev`. The others end `sap-integration` and `ab-testing`. */
+/** Those that clearly mean a stage as a suffix, as in `shop-dev`. The others do not: `sap-integration`, `ab-testing`. */
 const stageSuffixes = new Set("dev devel develop development test qa".split(" "));
 /** These are short for other things too, such as "internal" and "accounting". */
 const ambiguous = new Set(["int", "sit", "acc"]);
-/** Words that say only that something is a cluster. */
+/** Words that only mean "cluster". */
 const clusterWord = /^(clusters?|k8s|k3s|rke2?|eks|aks|gke|env)$/;
 const region = /^(\d+|eu|us|uk|ap|na|emea|apac|asia|europe|(north|south)?(east|west)?|central)\d*$/;
 /** Folders whose subfolders are stages, whatever those are called. */
@@ -47,7 +47,7 @@ export function isGenericFolder(folder: string): boolean {
   return genericFolders.has(folder);
 }
 
-/** The word in a name that gives the stage, such as `prod` in `shop-prod`. `place` is its row in `commonNames`. */
+/** The word in a name that gives the stage, such as `prod` in `shop-prod`. `rank` is its row in `commonNames`. */
 export interface StageWord {
   readonly rank: number;
   /** False if the word may also be a part of the app's name. */
@@ -84,8 +84,8 @@ export function getStageNameRank(name: string): number {
 }
 
 /**
- * The stage that a text plainly names, although the text is meant for something else: `dev` for `dev-01` and `shop-dev`, but none
- * for `dev-tools`. Among several words, one for production decides, so that a mistake makes noise.
+ * The stage that is clear from a text that has another purpose: `dev` for `dev-01` and `shop-dev`, but none for `dev-tools`.
+ * Among several words, one for production wins, so that a wrong guess causes an extra alert and not a missed one.
  */
 export function detectStage(text: string): string | undefined {
   const words = splitNameWords(text).filter((it) => !clusterWord.test(it));
@@ -98,7 +98,7 @@ export function detectStage(text: string): string | undefined {
   return isLast && (isFirst || stageSuffixes.has(bare)) ? bare : undefined;
 }
 
-/** Drops a number at the end, as in `prod2`. No stage has 20 letters, and the cut keeps the regular expression fast. */
+/** Drops a trailing number, as in `prod2`. No stage has 20 letters, and truncating keeps the regular expression fast. */
 function stripNumber(word: string): string {
   return word.slice(0, 20).replace(/\d+$/, "");
 }
@@ -107,7 +107,7 @@ function toCommonSpelling(word: string): string {
   return rareSpellings.get(stripNumber(word)) ?? word;
 }
 
-/** Whether a name says that its stage is production; undefined if the name is not a usual one. A canary serves real users. */
+/** undefined if the name is not a common stage name. A canary counts as production, because it serves real users. */
 export function isProductionName(name: string): boolean | undefined {
   const rank = name === "" ? unknownStageRank : getStageNameRank(name);
   return rank === unknownStageRank ? undefined : rank >= unknownStageRank - 1;
@@ -135,7 +135,7 @@ export function normalizeNameWords(name: string): readonly string[] {
   return words.map((word) => spellings.find((it) => it.includes(word))?.[0] ?? word);
 }
 
-/** The usual word in a name, without a region or a number: `prod` for `prod-eu-17`. It is "" if the name has none. */
+/** The stage word in a name, without a region or a number: `prod` for `prod-eu-17`. It is "" if the name has none. */
 export function getBaseStage(name: string): string {
   const bare = splitNameWords(name).map(stripNumber);
   return bare.find((it) => rankByName.get(toCommonSpelling(it)) === getStageNameRank(name)) ?? "";

@@ -20,7 +20,7 @@ export function readStageTargets(spec: RawObject): Pick<BundleRecord, "stageTarg
   return stageTargets.length === 0 || stageTargets.length > stageTargetsMax ? {} : { stageTargets };
 }
 
-/** undefined for a target that takes every cluster, or that chooses by the labels of groups, which are not kept. */
+/** undefined for a target that selects every cluster, or that selects by the labels of groups, which are not kept. */
 function readClusterCriteria(target: RawObject): Omit<StageTarget, "stage" | "isCustomization"> | undefined {
   const [clusterName, clusterGroup] = [toName(target["clusterName"]), toName(target["clusterGroup"])];
   const clusterSelector = parseClusterSelector(target["clusterSelector"] ?? {});

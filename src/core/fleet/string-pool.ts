@@ -19,8 +19,8 @@ export class StringPool {
   }
 
   /**
-   * Returns the record with shared strings. It reuses the uid of `before`, the object's former record. Otherwise every map and
-   * log would hold its own copy of the uid, each from a different update.
+   * Returns the record with interned strings. It reuses the uid of `before`, the object's previous record. Otherwise every map
+   * and log would hold its own copy of the uid, each from a different update.
    */
   internRecord(record: FleetRecord, before: FleetRecord | undefined): FleetRecord {
     if (record.kind !== "BundleDeployment") return record;

@@ -41,7 +41,7 @@ test.each([
   expect(stripUrlCredentials(address)).toBe(expected);
 });
 
-test("a megabyte takes no time", () => {
+test("a megabyte of text is processed quickly", () => {
   for (const part of ["https://", "://a:b", "://:", "@", "x"]) {
     const began = process.cpuUsage();
     stripCredentials(`://${part.repeat(1_000_000 / part.length)}`);

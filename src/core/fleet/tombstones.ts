@@ -1,11 +1,11 @@
 import { type ErrorText, noError } from "./errors/read-error.ts";
 import type { BundleDeploymentRecord, BundleRecord, GitRepoRecord } from "./record.ts";
 
-// Fleet brings a Bundle that was deleted by hand back only with its next Job, and no object shows that git still wants it. So
-// Signalman keeps stand-ins: the Bundle as it was, and BundleDeployments that lack their resources. Every verdict then treats
-// the app like one whose workload was deleted.
+// Fleet recreates a manually deleted Bundle only with its next Job, and no object shows that it is still in git. So Signalman
+// keeps tombstones: the Bundle as it was, and BundleDeployments whose resources are missing. Every verdict then treats the app
+// like one whose workload was deleted.
 
-/** What is remembered of a Bundle that was deleted by hand. */
+/** What is stored about a manually deleted Bundle. */
 export interface DeletedBundle {
   readonly bundle: BundleTombstone;
   readonly deployments: readonly DeploymentTombstone[];
@@ -28,7 +28,7 @@ const texts = {
 
 const trueCondition = { status: "True", reason: "", message: noError };
 
-/** The records that stand for a deleted Bundle and its BundleDeployments. They have the uids of the deleted objects. */
+/** The records that replace a deleted Bundle and its BundleDeployments. They have the uids of the deleted objects. */
 export function buildTombstoneRecords(
   deleted: DeletedBundle,
   gitRepo: GitRepoRecord,
@@ -88,7 +88,7 @@ function buildDeploymentRecord(
   };
 }
 
-/** Keeps only what a stand-in needs. The record's other fields would outlive the errors that they describe. */
+/** Keeps only what a tombstone needs. The record's other fields would outlive the errors that they describe. */
 export function toDeploymentTombstone(deployment: DeploymentTombstone): DeploymentTombstone {
   const { uid, namespace, clusterNamespace, clusterName, deploymentId, variant, chartVersion, keepsResources } = deployment;
   return {

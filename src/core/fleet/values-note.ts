@@ -1,6 +1,6 @@
 import type { Version } from "./version.ts";
 
-/** The remark that every text puts after an image tag which is only set in Helm values, and so is not known to run. */
+/** The note that every text puts after an image tag which is only set in Helm values, and so is not known to run. */
 export function formatValuesNote({ isSetInValues }: Pick<Version, "isSetInValues">): string {
   return isSetInValues === true ? " (set in values)" : "";
 }

@@ -5,7 +5,7 @@ export const versionKinds = ["pin", "chart", "image"] as const;
 
 /** A git tag, chart version or image tag by which a team names what runs. Its texts are untrusted, one line, and bounded. */
 export interface Version {
-  /** pin: the tag in a GitRepo's `spec.revision`. A pinned SHA is no version. */
+  /** pin: the tag in a GitRepo's `spec.revision`. A pinned SHA is not a version. */
   readonly kind: (typeof versionKinds)[number];
   /** The chart's name, or the image without its tag: `ghcr.io/acme/shop`. It is "" for a pin, and where no name is known. */
   readonly name: string;
@@ -17,7 +17,7 @@ export interface Version {
   readonly isMoved?: true | undefined;
 }
 
-/** A Bundle's versions for each way in which its targets read it, by `computeVariant`. */
+/** A Bundle's versions for each variant (`computeVariant`). */
 export type BundleVersions = Readonly<Record<string, readonly Version[]>>;
 
 /** The only image of a Bundle's chart whose tag Helm values can set. */
@@ -35,7 +35,7 @@ const digestDigits = 12;
 
 /**
  * A short hash of the options that choose which files of a Bundle are deployed: the chart, the folder for kustomize, and the
- * overlays. It is "" if none is set. A recording has this hash in the field `variant`, in place of the options.
+ * overlays. It is "" if none is set. A recording has this hash in the field `variant`, instead of the options.
  */
 export function computeVariant({ helm, kustomize, yaml, variant }: RawObject): string {
   if (variant !== undefined) return toName(variant);
@@ -62,7 +62,7 @@ export interface ImageParts {
   readonly digest: string;
 }
 
-/** Splits `registry:5000/shop:1.2@sha256:…`. A part that is not written is "". */
+/** Splits `registry:5000/shop:1.2@sha256:…`. An absent part is "". */
 export function parseImageReference(reference: string): ImageParts {
   const [named = "", digest = ""] = reference.split("@", 2);
   const colon = named.lastIndexOf(":");

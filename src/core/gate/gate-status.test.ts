@@ -13,7 +13,7 @@ function countingStatus(healthyForMs: number): string {
   return buildCurrentGateStatus(gate, { rule, rollout: sampleRollout("b", "ready"), observation }).description;
 }
 
-test("a gate of seconds says what it waits for, and only a longer one names a time of day", () => {
+test("a gate of seconds shows what it waits for, and only a longer one shows a time of day", () => {
   expect(countingStatus(3_000)).toMatch(/^Waiting for all clusters to stay healthy for 3s and for their agents to check in$/);
   expect(countingStatus(60_000)).toMatch(/^Passes by 2026-11-23 12:23 UTC if /);
 });

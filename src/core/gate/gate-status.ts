@@ -14,14 +14,14 @@ const unmonitoredTexts = {
 } as const;
 
 /**
- * A gate with a shorter soak time names no time of day. That time has minutes to spare, and beside a few seconds it would
- * look like a mistake.
+ * A gate with a shorter soak time shows no time of day. That time includes a margin of minutes, which would look like a mistake
+ * next to a soak time of a few seconds.
  */
 const showsClockTimeFromMs = 60_000;
 
 /**
- * The status of Fleet's current commit. It shows no progress, so that a healthy commit costs three writes.
- * Hosts cut the text, so the time or the cause comes first.
+ * The status of Fleet's current commit. It shows no progress, so that a healthy commit costs three writes. Hosts truncate the
+ * text, so the time or the cause comes first.
  */
 export function buildCurrentGateStatus(gate: Gate, check: GateCheck): CommitState {
   const { passed, announcedMs, setback } = gate;

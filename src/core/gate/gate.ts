@@ -23,18 +23,21 @@ import {
 import type { GateObservation } from "./observation.ts";
 import { recordTimerRestart, timerRestartSchema } from "./timer-restart.ts";
 
-/** What the stream of a gate remembers. A gate is a commit status with `healthyFor`. */
+/** The stored state of a gate's stream. A gate is a commit status with `healthyFor`. */
 export const gateSchema = z.object({
   time: healthyTimeSchema,
   dips: unreadySeriesSchema.optional(),
   setback: timerRestartSchema.optional(),
-  /** The commit judged deployed since the healthy time started; "" if none. A new process need not wait for that verdict. */
+  /**
+   * The commit that was evaluated as deployed since the healthy time started; "" if none. A new process need not wait for that
+   * verdict.
+   */
   deployedCommit: z.string(),
   /** When the healthy time will be complete, as announced in the pending status; 0 if the status names no time. */
   announcedMs: z.number(),
   /**
    * What became of the commits that passed. "running": their content still runs. "ill" (it became unhealthy) and "rolledBack"
-   * take the success back.
+   * revoke the success.
    */
   passed: z.record(z.string(), z.enum(["running", "replaced", "ill", "rolledBack"])),
   /** The number of messages about the current commit. */
@@ -74,7 +77,7 @@ export function updateGate(before: Gate | undefined, check: GateCheck, now: numb
 
 /**
  * True if the rollout's commit is deployed and still runs. A commit that the gate has seen deployed stays so while its rollout is
- * "deploying" again, as in a dip or after a restart of Signalman. It also stays so if a further Job for it fails.
+ * "deploying" again, as in an unready period or after a restart of Signalman. It also stays so if a further Job for it fails.
  */
 function countsAsDeployed(gate: Gate, { rollout, observation }: GateCheck, now: number): boolean {
   const { commit } = rollout.key;
@@ -84,7 +87,9 @@ function countsAsDeployed(gate: Gate, { rollout, observation }: GateCheck, now: 
   return commit !== "" && (rollout.phase === "ready" || wasDeployed) && runs;
 }
 
-/** The status text that says why the healthy time restarted or stopped. The text stays through a crash loop's healthy rounds. */
+/**
+ * The status text that explains why the healthy time restarted or stopped. The text is kept during a crash loop's healthy phases.
+ */
 export function describeTimerInterruption(gate: Gate, { rule, rollout }: GateCheck): string | undefined {
   const { setback, dips, time } = gate;
   if (setback?.commit === rollout.key.commit && isRecovering(gate, rule)) return setback.description;
@@ -98,7 +103,7 @@ function newTimerState(
   return { time: startHealthyTime(observation, now), dips: undefined, deployedCommit: "", announcedMs: 0 };
 }
 
-/** Lets the healthy time go on, stand still, or start again. */
+/** Advances, pauses or restarts the healthy time. */
 function advanceTimer(gate: Gate, check: GateCheck, now: number): Gate {
   const { rule, observation } = check;
   const restart = findTimerRestartReason(gate.time, observation, rule);
@@ -128,20 +133,20 @@ function restartTimer(
   return { ...gate, ...start, time: addHealthyTime(time, observation, now), setback, passed: updatePassedCommits(gate, restart) };
 }
 
-/** True from a setback until the steady time has been counted. A dip in between gets no grace. */
+/** True from a timer restart until the steady time has been counted. An unready period in between gets no grace. */
 function isRecovering({ setback, time }: Gate, rule: Rule): boolean {
   return setback !== undefined && time.countedMs < getSteadyMs(rule);
 }
 
 /**
- * The counted time that a commit needs to pass. A dip near the end may be the first round of a crash loop, so it extends the
- * time.
+ * The counted time that a commit needs to pass. An unready period near the end may be the start of a crash loop, so it extends
+ * the time.
  */
 function getRequiredMs(gate: Gate, rule: Rule): number {
   return Math.max(getHealthyForMs(rule), getSeriesEndMs(gate, rule));
 }
 
-/** When a missing BundleDeployment takes a success back. A short gap, as when a cluster joins another target, does not. */
+/** When a missing BundleDeployment revokes a success. A short gap, as when a cluster joins another target, does not. */
 export function getMissingClusterDeadlineMs({ missingSinceMs }: GateObservation): number {
   return missingSinceMs + limits.steadyMinMs;
 }
@@ -159,7 +164,8 @@ export function getNextGateCheckMs(gate: Gate, { rule, observation }: GateCheck)
   if (time.isBlind) return Math.min(confirmedMs, observation.checkinDeadlineMs);
   const requiredMs = getRequiredMs(gate, rule);
   const isHealthy = observation.healthySinceMs !== Infinity;
-  // A gate with a grace is still checked after it has passed, because it must know that it was watching when a dip begins.
+  // A gate with a grace is still checked after it has passed, because an unready period gets the grace only if the time before it
+  // was watched.
   const keepsChecking = isHealthy ? time.provenMs < requiredMs || getUnreadyGraceMs(rule) > 0 : isInUnreadyPeriod(gate);
   if (!keepsChecking) return observation.checkinDeadlineMs;
   // Gates with the same `healthyFor` are checked together, so that they share their writes.

@@ -31,7 +31,7 @@ test.each<[string, Partial<GateObservation>, number, number]>([
   expect(addHealthyTime(time, { ...observation, ...seen }, 100_000)).toMatchObject({ countedMs, provenMs });
 });
 
-test("a new report of a healthy bundle is an illness that was missed, unless it was seen to be ignored drift", () => {
+test("a new report of a healthy bundle counts as a missed failure, unless it was seen to be ignored drift", () => {
   const reported = { ...observation, reports: "2" };
   expect(findTimerRestartReason(time, reported, { modified: "failure" })).toBe("ill");
   expect(findTimerRestartReason(time, reported, { modified: "ignore" })).toBeNull();

@@ -19,12 +19,15 @@ export const healthyTimeSchema = z.object({
    * is kept.
    */
   isBlind: z.literal(true).optional(),
-  /** After `isBlind` ends: the time by which the agents have reported what happened meanwhile. */
+  /** After `isBlind` is cleared: the time by which the agents have reported what happened meanwhile. */
   seenFromMs: z.number().optional(),
 });
 export type HealthyTime = Readonly<z.infer<typeof healthyTimeSchema>>;
 
-/** Why the time restarts. "replaced": other content or clusters. "ill": the same content broke. "unfinished": Fleet has work. */
+/**
+ * Why the time restarts. "replaced": other content or clusters. "ill": the same content became unhealthy. "unfinished": Fleet has
+ * work left.
+ */
 export type TimerRestartReason = "replaced" | "ill" | "unfinished";
 
 const checkMinMs = 1_000;
@@ -32,12 +35,12 @@ const checkMaxMs = 120_000;
 /** A longer time between two checks of a gate was not watched: the Notification was suspended, or the clock has jumped. */
 export const checkGapMaxMs = 2 * checkMaxMs;
 /**
- * An agent reports within this time after a pause has ended or a schedule's window has opened. If all is well, the agent writes
- * nothing.
+ * An agent reports within this time after a pause has ended or a schedule's window has opened. If everything is healthy, the
+ * agent writes nothing.
  */
 const catchUpMs = 10_000;
 
-/** The time between two checks of a gate that counts. Each check is stored, so a restart loses no more than this time. */
+/** The time between two checks of a gate whose timer runs. Each check is stored, so a restart loses no more than this time. */
 export function getGateCheckIntervalMs(healthyForMs: number): number {
   return Math.min(Math.max(Math.floor(healthyForMs / 20), checkMinMs), checkMaxMs);
 }
@@ -53,7 +56,7 @@ export function findTimerRestartReason(
   { modified }: Pick<EvaluationSettings, "modified">,
 ): TimerRestartReason | null {
   if (observation.content !== time.content) return "replaced";
-  // An agent also reports drift that is ignored. Only a process that was watching can tell such a report from a fault.
+  // An agent also reports drift that is ignored. Only a process that was watching can distinguish such a report from a failure.
   const mayBeDrift = modified === "ignore" && observation.watched.fromMs <= time.countedUntilMs;
   if (!observation.areResourcesReady || (observation.reports !== time.reports && !mayBeDrift)) return "ill";
   return observation.healthySinceMs === Infinity ? "unfinished" : null;
@@ -80,7 +83,7 @@ function applyMonitoringState(time: HealthyTime, { unmonitored }: GateObservatio
   return isBlind ? { ...rest, seenFromMs: now + catchUpMs } : time;
 }
 
-/** True if a fault that is reported now may have begun at any time while an agent did not watch its resources. */
+/** True if a failure that is reported now may have begun at any time while an agent did not watch its resources. */
 export function isCatchingUp({ isBlind, seenFromMs = 0 }: HealthyTime, now: number): boolean {
   return isBlind === true || now < seenFromMs;
 }

@@ -7,7 +7,7 @@ import type { RolloutEvaluation } from "../verdict/evaluate.ts";
 import type { Reason } from "../verdict/rollout.ts";
 import type { EvaluationSettings } from "../verdict/scope.ts";
 
-/** The time span in which the watches have delivered every change, without a break. */
+/** The interval in which the watches have delivered every change, without interruption. */
 export interface WatchedInterval {
   readonly fromMs: number;
   readonly untilMs: number;
@@ -17,16 +17,18 @@ export interface WatchedInterval {
 export interface GateObservation {
   /** A hash of which cluster was given which content and options. Helm's revision shows a change that came and went unseen. */
   readonly content: string;
-  /** A hash of the times of the agents' last reports. It reveals a fault that began and ended between two checks of the gate. */
+  /**
+   * A hash of the times of the agents' last reports. It reveals a failure that began and ended between two checks of the gate.
+   */
   readonly reports: string;
   readonly areResourcesReady: boolean;
-  /** Since when this process sees every bundle run well; Infinity if one does not. */
+  /** Since when this process has seen every bundle healthy; Infinity if one is not. */
   readonly healthySinceMs: number;
   /** When the agents reported that resources are not ready, if nothing else is wrong; otherwise Infinity. */
   readonly unreadySinceMs: number;
-  /** Why bundles do not run well, sorted by cluster. */
+  /** Why bundles are unhealthy, sorted by cluster. */
   readonly problems: readonly Reason[];
-  /** Since when one of the clusters may lack a BundleDeployment; Infinity if none does. */
+  /** Since when one of the clusters may be missing a BundleDeployment; Infinity if none is. */
   readonly missingSinceMs: number;
   /** The oldest of the clusters' last check-ins. An agent that has died since still looks healthy. */
   readonly checkedInMs: number;

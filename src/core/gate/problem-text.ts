@@ -9,7 +9,7 @@ const problemLabels: Readonly<Record<string, string>> = {
   Modified: uncapitalize(verdictTexts.edited.label),
 };
 
-/** A status text about the first trouble, such as `Timer restarted, not ready: berlin: shop-web: the cause`. */
+/** A status text about the first problem, such as `Timer restarted, not ready: berlin: shop-web: the cause`. */
 export function describeGateProblem(prefix: string, { problems }: GateObservation): string {
   const [first] = problems;
   if (first === undefined) return `${prefix}: a bundle may have been unhealthy while it was not watched`;

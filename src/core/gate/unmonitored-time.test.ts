@@ -19,7 +19,7 @@ type Look = readonly [second: number, deployment?: Partial<typeof healthy & { pa
 const closed = { offSchedule: true };
 const illAt = (second: number): Look => [second, { isReady: false, reportedMs: second * 1_000 }];
 
-/** The status after these looks at one cluster, which checks in all the time. The gate is stored and read after each. */
+/** The status after these observations of one cluster, which checks in all the time. The gate is stored and read after each. */
 function statusAfter(...looks: readonly Look[]): string {
   let gate: Gate | undefined;
   let status = "";
@@ -58,7 +58,7 @@ test.each<[string, RegExp, ...Look[]]>([
   expect(statusAfter(...looks)).toMatch(expected);
 });
 
-test("a redeploy of the agent is no check-in", () => {
+test("a redeploy of the agent does not count as a check-in", () => {
   const evaluated = [{ deployment: healthy, cluster: "c1", assignment: { health: {} }, verdict: { status: "ready", okMs: 0 } }];
   const judgement = { evaluated, rollout: sampleRollout("b", "ready") } as unknown as RolloutEvaluation;
   const cluster = { lastSeenMs: 900_000, isLastSeenEstimated: true, checkinIntervalMs: 1_000 };

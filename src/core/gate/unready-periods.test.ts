@@ -26,7 +26,7 @@ const healthy: GateObservation = {
 };
 const dip = { reports: "dip", areResourcesReady: false, healthySinceMs: Infinity, unreadySinceMs: 110_000 };
 
-/** Whether a commit that had passed at 100 s is still green after these looks. */
+/** Whether a commit that had passed at 100 s is still green after these observations. */
 function staysGreen(...looks: readonly (readonly [now: number, seen: Partial<GateObservation>])[]): boolean {
   const time = { content: "a", reports: "1", countedMs: 100_000, countedUntilMs: 100_000, provenMs: 100_000, isStopped: false };
   let gate: Gate = { time, deployedCommit: "b", announcedMs: 0, passed: { b: "running" }, messages: 0 };
@@ -61,7 +61,7 @@ test.each<[string, boolean, ...(readonly [number, Partial<GateObservation>])[]]>
   ["ends when its grace is over", false, [110_000, dip], [140_000, {}]],
   ["is found after the gate was suspended", false, [500_000, { ...dip, unreadySinceMs: 499_000 }]],
   ["becomes an error", false, [110_000, dip], [111_000, { ...dip, unreadySinceMs: Infinity }]],
-])("a dip that %s leaves the success: %s", (_name, expected, ...looks) => {
+])("an unready period that %s keeps the success: %s", (_name, expected, ...looks) => {
   expect(staysGreen(...looks)).toBe(expected);
 });
 
@@ -72,7 +72,7 @@ test.each<[string, boolean, object, string?]>([
   ["an agent that cannot deploy", false, { deployed: { status: "False" } }],
   ["an agent that cannot read the resources", false, { monitored: { status: "False" } }],
   ["an error of Helm", false, {}, "NotInstalled"],
-])("%s: it is a dip: %s", (_name, expected, fields, code = "NotReady") => {
+])("%s: it is an unready period: %s", (_name, expected, fields, code = "NotReady") => {
   const fine = { status: "True" };
   const deployment = { reportedMs: 5, resourceError: false, nonModified: true, deployed: fine, monitored: fine, ...fields };
   const evaluated = [{ deployment, assignment: { health: { code } }, verdict: { status: "updating", okMs: Infinity } }];

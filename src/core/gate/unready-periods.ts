@@ -6,20 +6,23 @@ import type { GateObservation } from "./observation.ts";
 import { describeGateProblem } from "./problem-text.ts";
 
 /**
- * The last series of dips that `unreadyGrace` has let through. In a dip, resources are not ready and nothing else is wrong. Dips
- * with less than the steady time between them are one series: they share one grace, and the time between them does not count.
- * So a crash loop earns nothing, and uses up the grace.
+ * The last series of unready periods that `unreadyGrace` has tolerated. In an unready period, resources are not ready and nothing
+ * else is wrong. Periods with less than the steady time between them form one series: they share one grace, and the time between
+ * them does not count. So a crash loop gains no healthy time, and uses up the grace.
  */
 export const unreadySeriesSchema = z.object({
   /** The time that was counted before the series. */
   keptMs: z.number(),
-  /** The total length of the series' dips that are over. */
+  /** The total length of the series' finished periods. */
   unreadyMs: z.number(),
-  /** When the present dip began; 0 if there is none. */
+  /** When the current unready period began; 0 if there is none. */
   sinceMs: z.number(),
-  /** The text of the status, from the second dip on. */
+  /** The text of the status, from the second period on. */
   description: z.string().optional(),
-  /** A span in which agents have reported. If the watches had a break in this span, worse trouble may have been missed. */
+  /**
+   * An interval in which agents have reported. If the watches were interrupted in this interval, a worse problem may have been
+   * missed.
+   */
   unconfirmed: z.object({ fromMs: z.number(), untilMs: z.number() }).optional(),
 });
 export type UnreadySeries = Readonly<z.infer<typeof unreadySeriesSchema>>;
@@ -38,7 +41,10 @@ export function isInUnreadyPeriod({ dips }: GateTimer): boolean {
   return dips !== undefined && dips.sinceMs > 0;
 }
 
-/** When the present dip has used up the grace; Infinity outside of a dip. The grace also runs while Signalman is down. */
+/**
+ * When the current unready period will have used up the grace; Infinity if there is none. The grace also runs while Signalman is
+ * down.
+ */
 export function getUnreadyGraceEndMs({ dips }: GateTimer, rule: Rule): number {
   return dips === undefined || dips.sinceMs === 0 ? Infinity : dips.sinceMs + getUnreadyGraceMs(rule) - dips.unreadyMs;
 }
@@ -48,7 +54,10 @@ export function getSeriesEndMs({ dips }: GateTimer, rule: Rule): number {
   return dips === undefined ? 0 : dips.keptMs + getSteadyMs(rule);
 }
 
-/** Clears `unconfirmed` once the watches have covered that span. null if they had a break, and so may have missed trouble. */
+/**
+ * Clears `unconfirmed` once the watches have covered that interval. null if they were interrupted, and so may have missed a
+ * problem.
+ */
 export function confirmUnreadySeries(dips: UnreadySeries, { watched }: GateObservation): UnreadySeries | null {
   const { unconfirmed, ...rest } = dips;
   if (unconfirmed === undefined) return dips;
@@ -56,7 +65,9 @@ export function confirmUnreadySeries(dips: UnreadySeries, { watched }: GateObser
   return watched.untilMs >= unconfirmed.untilMs ? rest : dips;
 }
 
-/** Follows a dip that begins, lasts or ends. null if the dip gets no grace, so that the healthy time must start again. */
+/**
+ * Tracks an unready period that begins, continues or ends. null if it gets no grace, so that the healthy time must start again.
+ */
 export function trackUnreadyPeriod(
   before: GateTimer,
   { rule, observation }: UnreadyCheck,
@@ -84,7 +95,7 @@ export function trackUnreadyPeriod(
   };
 }
 
-/** Begins a dip. The healthy time up to the dip is counted, unless it was too short to end the previous series of dips. */
+/** The healthy time up to the unready period is counted, unless it was too short to end the previous series. */
 function beginUnreadyPeriod(
   before: GateTimer,
   { rule, observation }: UnreadyCheck,

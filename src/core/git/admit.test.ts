@@ -11,7 +11,7 @@ function relations(table: Record<string, RelationOrUnknown>): (base: string) => 
 const at = (commit: string, epoch = 0) => ({ epoch, commit });
 
 describe("the order table", () => {
-  test("first sight: nothing was reported, everything is admitted", () => {
+  test("admits any commit if nothing was reported before", () => {
     expect(admitCommit({ seen: [], candidate: { commit: "x", wanted: false } }, relations({}))).toEqual({
       kind: "admit",
       relation: "first",
@@ -43,7 +43,7 @@ describe("the order table", () => {
     expect(admission).toEqual({ kind: "admit", relation: "diverged", base: "z", epoch: 1 });
   });
 
-  test("an attempt of unknown outcome counts as seen: behind it is a rollback although the acknowledged one is older", () => {
+  test("a send with an unknown outcome counts as received: a commit behind it is a rollback, although the acknowledged one is older", () => {
     const admission = admitCommit(
       { seen: [at("a"), at("c")], candidate: { commit: "b", wanted: true } },
       relations({ a: "ahead", c: "behind" }),
@@ -51,7 +51,7 @@ describe("the order table", () => {
     expect(admission).toEqual({ kind: "admit", relation: "behind", base: "c", epoch: 1 });
   });
 
-  test("the relation is to the acknowledged commit if a later attempt may not have arrived", () => {
+  test("the relation is to the acknowledged commit if a later send may not have been delivered", () => {
     const seen = [at("a"), at("b")];
     const admission = admitCommit({ seen, candidate: { commit: "b", wanted: true } }, relations({ a: "ahead", b: "same" }));
     expect(admission).toEqual({ kind: "admit", relation: "ahead", base: "a", epoch: 0 });
@@ -63,7 +63,7 @@ describe("the order table", () => {
     expect(admission).toEqual({ kind: "admit", relation: "behind", base: "z", epoch: 1 });
   });
 
-  test("going back to what was acknowledged, after an attempt at something newer, opens an epoch", () => {
+  test("returning to the acknowledged commit after an attempt to send a newer one opens an epoch", () => {
     const seen = [at("a"), at("b")];
     const admission = admitCommit({ seen, candidate: { commit: "a", wanted: true } }, relations({ a: "same", b: "behind" }));
     expect(admission).toEqual({ kind: "admit", relation: "behind", base: "b", epoch: 1 });
@@ -71,12 +71,12 @@ describe("the order table", () => {
 });
 
 const relation = fc.constantFrom("same", "ahead", "behind", "diverged", "unknownEver", "unknownYet");
-/** Positions that the receiver saw, each with the candidate's relation to it. */
+/** Positions that the receiver has received, each with the candidate's relation to it. */
 const sights = fc.array(fc.record({ commit: fc.constantFrom("a", "b", "c", "d", "x"), epoch: fc.nat(3), relation }), {
   maxLength: 5,
 });
 
-/** The reference model: the order table's rows from the top, the first that holds. `epoch` has properties of its own. */
+/** The reference model: the first matching row of the order table. `epoch` is tested by separate properties. */
 function twin(relations: ReadonlySet<string>, isWanted: boolean): string {
   const rows: readonly (readonly [boolean, string])[] = [
     [relations.size === 0, "admit first"],
@@ -95,7 +95,7 @@ function describeAdmission(admission: Admission): string {
   return `${admission.kind} ${admission.kind === "admit" ? admission.relation : admission.reason}`;
 }
 
-describe("any number of positions that the receiver may have seen", () => {
+describe("any number of positions that the receiver may have received", () => {
   const property = (
     holds: (sight: { seen: readonly Position[]; table: Record<string, RelationOrUnknown>; wanted: boolean }) => void,
   ) =>
@@ -107,14 +107,14 @@ describe("any number of positions that the receiver may have seen", () => {
       { numRuns: 1_000 },
     );
 
-  test("the worst relation decides, as its reference model says", () => {
+  test("the worst relation decides, as in the reference model", () => {
     property(({ seen, table, wanted }) => {
       const admission = admitCommit({ seen, candidate: { commit: "x", wanted } }, relations(table));
       expect(describeAdmission(admission)).toBe(twin(new Set(seen.map(({ commit }) => table[commit] ?? "")), wanted));
     });
   });
 
-  test("epochs never fall, and grow by one at most: only for a rollback, a diverged commit or an unknown relation", () => {
+  test("epochs never decrease, and increase by at most one: only for a rollback, a diverged commit or an unknown relation", () => {
     property(({ seen, table, wanted }) => {
       const admission = admitCommit({ seen, candidate: { commit: "x", wanted } }, relations(table));
       if (admission.kind !== "admit") return;

@@ -1,8 +1,8 @@
 import type { Relation, RelationOrUnknown } from "./relation.ts";
 
 /**
- * A commit that a stream's receiver has seen or may have seen. Within an epoch, each commit descends from the one before. A
- * rollback, a rewritten history or an unknown relation begins a new epoch.
+ * A commit that a stream's receiver has received or may have received. Within an epoch, each commit descends from the previous
+ * one. A rollback, a rewritten history or an unknown relation starts a new epoch.
  */
 export interface Position {
   readonly epoch: number;
@@ -11,16 +11,15 @@ export interface Position {
 
 export interface CommitCandidate {
   readonly commit: string;
-  /** True if Fleet is known to want this commit (`Rollout.wanted`). Only then can an older commit be reported. */
+  /** True if this is known to be Fleet's desired commit (`Rollout.wanted`). Only then can an older commit be reported. */
   readonly wanted: boolean;
 }
 
 /**
- * The verdict of the order table (src/core/git/README.md#the-order-table) on a candidate.
- *
+ * The result of the order table (src/core/git/README.md#the-order-table) for a candidate.
  * - admit: report it. `relation` is its relation to the commit `base`, which is "" if nothing was reported before.
  * - awaitGit: a relation is not known yet.
- * - unconfirmed: behind or diverged, and Fleet is not known to want it. Stale until the branch's head or later polls confirm it.
+ * - unconfirmed: behind or diverged, and not known to be desired. It is stale until the branch head or later polls confirm it.
  */
 export type Admission =
   | {
@@ -35,10 +34,9 @@ export type Admission =
 export type Admitted = Extract<Admission, { kind: "admit" }>;
 
 /**
- * Compares a candidate with every position that the receiver may have seen. Using only the acknowledged position would break the
- * order after a crash or a lost answer (src/core/delivery/storage/why-intents-are-stored-first.md).
- *
- * `seen` is in the order of sending. `relationTo(base)` returns the candidate's relation to `base`.
+ * Compares a candidate with every position that the receiver may have received. Using only the acknowledged position would break
+ * the order after a crash or a lost response (src/core/delivery/storage/why-intents-are-stored-first.md).
+ * `seen` is in send order. `relationTo(base)` returns the candidate's relation to `base`.
  */
 export function admitCommit(
   { seen, candidate }: { seen: readonly Position[]; candidate: CommitCandidate },
@@ -50,12 +48,12 @@ export function admitCommit(
 
   const epoch = Math.max(...seen.map((position) => position.epoch));
   const relations = new Set<Relation>(compared.map(({ relation }) => relation as Relation));
-  // Take the first match: the acknowledged position comes first, and the receiver is known to have seen it.
+  // Use the first match: the acknowledged position comes first, and it is known to have been delivered.
   const findBase = (relation: Relation) => compared.find((it) => it.relation === relation)?.position.commit ?? "";
   const lastNonAncestor = compared.findLastIndex(({ relation }) => relation !== "same" && relation !== "ahead");
   const forwardRelation = relations.has("ahead") ? "ahead" : "same";
   if (lastNonAncestor === -1) return { kind: "admit", relation: forwardRelation, base: findBase(forwardRelation), epoch };
-  // An earlier try to report this same step may have opened the new epoch already.
+  // An earlier try to report the same transition may have started the new epoch already.
   const isEpochOpen = seen
     .slice(lastNonAncestor + 1)
     .some((position) => position.epoch === epoch && position.commit === candidate.commit);

@@ -30,8 +30,8 @@ function twin(graph: readonly CommitNode[], { base, head }: { base: string; head
   return ancestors(graph, base).has(head) ? "behind" : "diverged";
 }
 
-describe("KnownCommits", () => {
-  test("a complete graph answers every pair as its reference model does", () => {
+describe("AncestryCache", () => {
+  test("a complete graph gives the same relation as the reference model for every pair", () => {
     fc.assert(
       fc.property(graphs, (graph) => {
         const commits = new AncestryCache();
@@ -44,7 +44,7 @@ describe("KnownCommits", () => {
     );
   });
 
-  test("a graph with gaps never gives a wrong answer", () => {
+  test("a graph with gaps never gives a wrong relation", () => {
     fc.assert(
       fc.property(graphs, fc.nat(), (graph, missing) => {
         const commits = new AncestryCache();
@@ -59,7 +59,7 @@ describe("KnownCommits", () => {
     );
   });
 
-  test("what follows from the host's answers and from parents, in any order, is true", () => {
+  test("relations derived from the host's responses and from parents, added in any order, are correct", () => {
     const facts = fc.array(fc.tuple(fc.nat(), fc.nat(), fc.boolean()), { maxLength: 20 });
     fc.assert(
       fc.property(graphs, facts, (graph, learnt) => {
@@ -77,7 +77,7 @@ describe("KnownCommits", () => {
     );
   });
 
-  test("a new commit costs the same after 1,000 others, and needs no answer about one that was left behind", () => {
+  test("a new commit costs the same after 1,000 others, and needs no query about an abandoned commit", () => {
     const commits = new AncestryCache();
     commits.add([{ sha: "left", parents: ["root"] }]);
     commits.addRelation({ base: "left", head: "c0" }, "diverged");
@@ -97,7 +97,7 @@ describe("KnownCommits", () => {
     expect(commits.findRelation({ base: "b", head: "a" })).toBe("behind");
   });
 
-  test("at most knownCommitsMax commits are remembered, the oldest are forgotten", () => {
+  test("at most cachedCommitsMax commits are cached, and the oldest are evicted", () => {
     const commits = new AncestryCache();
     const chain = Array.from({ length: cachedCommitsMax + 2 }, (_, index) => ({
       sha: `c${index}`,

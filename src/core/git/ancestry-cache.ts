@@ -1,7 +1,7 @@
 import { evictOldest } from "./evict-oldest.ts";
 import type { CommitNode, Relation } from "./relation.ts";
 
-/** Commits of one repository that are remembered. */
+/** The maximum number of cached commits for each repository. */
 export const cachedCommitsMax = 10_000;
 
 interface Pair {
@@ -12,11 +12,10 @@ interface Pair {
 type Links = Map<string, Set<string>>;
 
 /**
- * The known part of one repository's commit graph, from compare answers, push events and recordings.
- *
- * It keeps the parents of commits (at most `cachedCommitsMax`, oldest forgotten first), and the relations that the host
- * returned or that followed from others. Both are immutable facts of git, so they never expire. Forgetting one only costs a
- * question. A search ends at the nearest known relation, so a new commit costs the same however long the history is.
+ * The known part of one repository's commit graph, from compare responses, push events and recordings.
+ * It caches the parents of commits (at most `cachedCommitsMax`, oldest evicted first), and the relations that the host returned
+ * or that were derived. Both are immutable in git, so they never expire. An eviction only costs another query. A search ends at
+ * the nearest cached relation, so the cost of a new commit does not depend on the length of the history.
  */
 export class AncestryCache {
   readonly #parents = new Map<string, readonly string[]>();
@@ -26,7 +25,7 @@ export class AncestryCache {
   readonly #descendants: Links = new Map();
   #visitedCount = 0;
 
-  /** The number of commits that were looked up or visited by a search. It measures work equally on every machine. */
+  /** The number of commits that lookups and searches have visited: a measure of work that does not depend on the machine. */
   get visitedCount(): number {
     return this.#visitedCount;
   }
@@ -40,14 +39,14 @@ export class AncestryCache {
     evictOldest(this.#parents, cachedCommitsMax);
   }
 
-  /** Records the host's answer about the relation of `head` to `base`. */
+  /** Records the relation of `head` to `base` that the host returned. */
   addRelation({ base, head }: Pair, relation: Relation): void {
     this.#cacheRelation({ base, head }, relation);
     if (relation === "ahead") this.#link({ base, head });
     if (relation === "behind") this.#link({ base: head, head: base });
   }
 
-  /** The relation of `head` to `base`; null if the known facts are not enough. */
+  /** The relation of `head` to `base`; null if it cannot be derived from the cache. */
   findRelation({ base, head }: Pair): Relation | null {
     if (base === head) return "same";
     this.#visitedCount += 1;
@@ -68,8 +67,8 @@ export class AncestryCache {
   }
 
   /**
-   * True if known links show that `head` descends from `base`. It searches from both commits in turns, and stops when either
-   * search ends. That is usually soon, because a new commit has few descendants.
+   * True if the cached links show that `head` descends from `base`. It searches from both commits alternately, and stops when
+   * either search ends. That is usually soon, because a new commit has few descendants.
    */
   #isAhead({ base, head }: Pair): boolean {
     const descendants = walkBreadthFirst(base, this.#descendants);
@@ -84,8 +83,8 @@ export class AncestryCache {
   }
 
   /**
-   * Tries to prove that `head` does not contain `base`: each chain of parents must end at a root, or at a commit that is known to
-   * lack `base`. If such a commit has diverged from `base`, so has `head`. null if a chain has a gap or reaches `base`.
+   * Tries to prove that `head` does not contain `base`: each chain of parents must end at a root, or at a commit that is known
+   * not to contain `base`. If such a commit has diverged from `base`, so has `head`. null if a chain has a gap or reaches `base`.
    */
   #proveNotContained({ base, head }: Pair): "lacks" | "diverged" | null {
     const ancestors = new Set([head]);
@@ -127,7 +126,7 @@ export class AncestryCache {
   }
 }
 
-/** The commits to which the links lead, nearest first. */
+/** Yields the commits that are reachable from `start`, nearest first. */
 function* walkBreadthFirst(start: string, links: Links): Generator<string, void> {
   const reached = new Set([start]);
   for (const sha of reached) {

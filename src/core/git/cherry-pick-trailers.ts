@@ -1,11 +1,11 @@
-/** A commit that says it was cherry-picked from a commit which the repository does not have. */
+/** A commit whose message marks it as cherry-picked from a commit that is not in the repository. */
 export interface UnknownOriginal {
   readonly commit: string;
-  /** The original's SHA, as the commit message gives it. Untrusted. */
+  /** Untrusted: it comes from the commit message. */
   readonly originalSha: string;
 }
 
-/** The commits that `git cherry-pick -x` named in a message. A copy of a copy names both, and a squash may indent the line. */
+/** Reads the SHAs that `git cherry-pick -x` adds to a message. A copy of a copy has two, and a squash may indent the line. */
 export function parseCherryPickShas(message: string): readonly string[] {
   return [...message.matchAll(/^[ \t]*\(cherry picked from commit ([^\s)]{1,80})\)/gm)].map(([, sha = ""]) => sha);
 }

@@ -10,7 +10,7 @@ function answerDue(git: GitCache, answer: GitQueryResult, now: number): number {
   return git.takeDue(now).map((query) => git.answer({ query, answer, requestedMs: now }, now)).length;
 }
 
-test("a refusal is final only after an hour and some twenty questions, and is then not waited for again", () => {
+test("a denial is final only after an hour and about twenty queries, and causes no second wait", () => {
   const git = new GitCache();
   const forbidden = { ...missing, isForbidden: true } as const;
   let [now, count] = [0, 0];
@@ -21,7 +21,7 @@ test("a refusal is final only after an hour and some twenty questions, and is th
   expect(git.landings(rangeTo("c"), now)).toBe("unknownEver");
 });
 
-test("a repository that seemed to be missing is asked about again as soon as it has answered", () => {
+test("a repository that seemed to be missing is queried again as soon as one of its queries succeeds", () => {
   const git = new GitCache();
   git.landings(rangeTo("b"), 0);
   answerDue(git, missing, 0);

@@ -6,28 +6,28 @@ import type { GitQueryResult } from "./query-result.ts";
 
 const pauseMinMs = 5_000;
 /**
- * How long a forbidden question about the order is awaited, if the host has never answered about the repository. It is short,
- * because an account that may read nothing can still write statuses, and statuses wait for the order.
+ * How long a forbidden query about commit order is retried, if no query about the repository has ever succeeded. It is short,
+ * because an account without read access can still write statuses, and statuses wait for the order.
  */
 const firstOrderTimeoutMs = 30_000;
 
 /**
- * Decides whether the host's refusal of a question is temporary or lasting. Giving up a question loses its pull requests, so a
- * refusal that may be temporary is retried for an hour first.
+ * Decides whether the host's denial of a query is temporary or permanent. Giving up a query loses its pull requests, so a denial
+ * that may be temporary is retried for an hour first.
  */
 export class QueryDenials {
-  /** The repositories about which the host has answered. */
+  /** The repositories for which a query has succeeded. */
   readonly #accessible = new Map<string, true>();
-  /** By repository and kind: when a lasting refusal began. Further refused questions of that kind do not start a new wait. */
+  /** By repository and kind: when a permanent denial began. Further denied queries of that kind do not start a new wait. */
   readonly #permanentSinceMs = new Map<string, number>();
-  /** By repository and kind: a question was given up, and none of its kind has been answered since. */
+  /** By repository and kind: a query was given up, and none of its kind has succeeded since. */
   readonly #givenUp = new Map<string, true>();
 
   isGivenUp(query: Pick<GitQuery, "repository" | "kind">): boolean {
     return this.#givenUp.has(toKindKey(query));
   }
 
-  /** Returns true for the first answer about the repository. */
+  /** Returns true for the repository's first successful query. */
   recordSuccess(query: GitQuery): boolean {
     const isFirst = !this.#accessible.has(getRepositoryKey(query.repository));
     this.#accessible.set(getRepositoryKey(query.repository), true);
@@ -37,7 +37,7 @@ export class QueryDenials {
     return isFirst;
   }
 
-  /** Schedules a refused question again. The pauses grow with the age of the refusal, up to an hour. */
+  /** Reschedules a denied query. The delays grow with the age of the denial, up to an hour. */
   recordDenial(
     pending: PendingQuery,
     { isForbidden, isFinal }: Extract<GitQueryResult, { kind: "noRepository" }>,
@@ -59,8 +59,8 @@ export class QueryDenials {
   }
 
   /**
-   * How long a refused question is awaited before it is given up. It is normal that an account cannot see some repositories, but
-   * access to a repository that it has seen is expected to come back.
+   * How long a denied query is retried before it is given up. It is normal that an account cannot access some repositories, but
+   * access that it once had is expected to return.
    */
   #getTimeoutMs(query: GitQuery, isForbidden: boolean): number {
     if (this.#accessible.has(getRepositoryKey(query.repository))) return limits.queryAgainMs;

@@ -6,7 +6,7 @@ import { GitCache, branchHeadIntervalMs } from "./git-cache.ts";
 const repository = { host: "github.com", owner: "acme", name: "shop" };
 const pair = { repository, base: "a", head: "b" };
 
-/** Asks, answers with what is given, and returns the history. */
+/** Sends a query, handles the given result, and returns the cache. */
 function answered(answer: GitQueryResult, now = 0): GitCache {
   const history = new GitCache();
   history.relation(pair, now);
@@ -14,22 +14,22 @@ function answered(answer: GitQueryResult, now = 0): GitCache {
   return history;
 }
 
-describe("History", () => {
-  test("one question for each distinct pair, however many streams wait for it", () => {
+describe("GitCache", () => {
+  test("sends one query for each distinct pair, however many streams wait for it", () => {
     const history = new GitCache();
     for (let stream = 0; stream < 5; stream += 1) expect(history.relation(pair, 0)).toBe("unknownYet");
     expect(history.takeDue(0)).toHaveLength(1);
     expect(history.takeDue(0)).toHaveLength(0);
   });
 
-  test("a relation is asked for once, and then known for ever, both ways", () => {
+  test("a relation is queried once, and then cached permanently in both directions", () => {
     const history = answered({ kind: "relation", relation: "ahead", commits: [] });
     expect(history.relation(pair, 1e12)).toBe("ahead");
     expect(history.relation({ repository, base: "b", head: "a" }, 1e12)).toBe("behind");
     expect(history.takeDue(1e12)).toEqual([]);
   });
 
-  test("each branch asks for a range's pull requests, but a pinned GitRepo takes what is known", () => {
+  test("each branch queries a range's pull requests, but a pinned GitRepo uses any cached result", () => {
     const history = new GitCache();
     history.landings({ ...pair, branch: "staging" }, 0);
     const answer = { kind: "pullRequests", landings: [], root: "a", commits: [] } as const;
@@ -41,13 +41,13 @@ describe("History", () => {
     ]);
   });
 
-  test("push events fill the same graph: no question at all", () => {
+  test("push events fill the same graph, so no query is needed", () => {
     const history = new GitCache();
     history.addCommits(repository, [{ sha: "b", parents: ["a"] }]);
     expect(history.relation({ ...pair, repository: { ...repository, owner: "ACME" } }, 0)).toBe("ahead");
   });
 
-  test("a commit that GitHub does not know is unknown for now for 5 min, then for ever, and is asked for hourly", () => {
+  test("a commit that is not found on GitHub is unknownYet for 5 min, then unknownEver, and is queried hourly", () => {
     const history = answered({ kind: "commitNotKnown" });
     expect(history.relation(pair, 0)).toBe("unknownYet");
     let now = 0;
@@ -61,7 +61,7 @@ describe("History", () => {
     expect(history.nextDueMs()).toBe(now + limits.queryAgainMs);
   });
 
-  test("a repository that is not on GitHub is unknown for ever at once, until an installation comes", () => {
+  test("a repository that is not on GitHub is unknownEver immediately, until an installation is added", () => {
     const history = answered({ kind: "noRepository", reason: "not installed" });
     expect(history.relation(pair, 1)).toBe("unknownEver");
     history.retryFailed(2);
@@ -72,9 +72,9 @@ describe("History", () => {
     { kind: "noRepository", reason: "not installed" },
     { kind: "commitNotKnown" },
     { kind: "unavailable", retryAtMs: 0, reason: "down for days" },
-  ])("an unanswered question is repeated while it is wanted, and dropped an hour later: $kind", (answer) => {
+  ])("an unresolved query is repeated while it is needed, and dropped an hour later: $kind", (answer) => {
     const history = new GitCache();
-    /** Counts the questions until `endMs`. With `isWanted`, the pair is read at each wake-up, as a waiting GitRepo does. */
+    /** Counts the queries until `endMs`. With `isWanted`, the pair is read at each wake-up, as a waiting GitRepo does. */
     const askedUntil = (endMs: number, isWanted: boolean) => {
       let asked = 0;
       for (let now = history.nextDueMs(); now <= endMs; now = history.nextDueMs()) {
@@ -95,7 +95,7 @@ describe("History", () => {
     expect(history.takeDue(2 * dayMs)).toHaveLength(1);
   });
 
-  test("an inconclusive answer rarely causes new judgements: a repository may have a thousand GitRepos", () => {
+  test("an inconclusive result rarely causes new evaluations: a repository may have a thousand GitRepos", () => {
     const history = new GitCache();
     history.relation(pair, 0);
     let looks = 0;
@@ -112,7 +112,7 @@ describe("History", () => {
     expect([answers, looks]).toEqual([44, 7]);
   });
 
-  test("a question that waits behind others for hours while GitHub hangs is not forgotten", () => {
+  test("a query that waits behind others for hours while GitHub hangs is not dropped", () => {
     const history = new GitCache();
     history.relation(pair, 0);
     const answer: GitQueryResult = { kind: "unavailable", retryAtMs: 0, reason: "down" };
@@ -120,13 +120,13 @@ describe("History", () => {
     expect(history.takeDue(3 * limits.queryAgainMs)).toHaveLength(1);
   });
 
-  test("if the API is down, the question is retried with backoff, and not before the time that GitHub gave", () => {
+  test("if the API is down, the query is retried with backoff, and not before the time that GitHub specified", () => {
     const history = answered({ kind: "unavailable", retryAtMs: 60_000, reason: "rate limit" });
     expect(history.relation(pair, 1)).toBe("unknownYet");
     expect(history.nextDueMs()).toBe(60_000);
   });
 
-  test("questions in flight are limited for each owner; an answer frees a place, and other owners do not wait", () => {
+  test("queries in flight are limited for each owner; a result frees a slot, and other owners do not wait", () => {
     const history = new GitCache();
     const ask = (owner: string, head: string) => history.relation({ ...pair, repository: { ...repository, owner }, head }, 0);
     for (let head = 0; head <= limits.ownerQueriesMax; head += 1) ask("acme", String(head));
@@ -141,7 +141,7 @@ describe("History", () => {
     expect(history.takeDue(0)).toMatchObject([{ head: String(limits.ownerQueriesMax) }]);
   });
 
-  test("a branch's head is requested again if the answer is older than the fact to confirm", () => {
+  test("a branch's head is queried again if the cached result is older than the fact to confirm", () => {
     const history = new GitCache();
     const branch = { repository, branch: "main" };
     expect(history.branchHead(branch, { now: 1_000, notBeforeMs: 500 })).toBeNull();
@@ -152,7 +152,7 @@ describe("History", () => {
     expect(history.nextDueMs()).toBe(1_000 + branchHeadIntervalMs);
   });
 
-  test("the landings of a range are asked for once, and stay unknown if the host cannot be asked", () => {
+  test("the landings of a range are queried once, and stay unknown if the host cannot be queried", () => {
     const history = new GitCache();
     const range = { repository, base: "a", head: "b", branch: "main" };
     expect(history.landings(range, 0)).toBe("unknownYet");

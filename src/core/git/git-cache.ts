@@ -23,7 +23,7 @@ import type { CommitNode, LandedText, PullRequest, RelationOrUnknown, Repository
 import { LateLandings, scheduleRecheck } from "./late-landings.ts";
 import { QueryDenials } from "./denials.ts";
 
-/** A branch's head is asked for at most this often for each branch. */
+/** The minimum interval between two queries for the head of one branch. */
 export const branchHeadIntervalMs = 15_000;
 
 interface OpenPullRequests {
@@ -31,36 +31,35 @@ interface OpenPullRequests {
   readonly requestedMs: number;
 }
 
-/** `problem` is "" if the commit is found, or if it is too early to say. */
+/** `problem` is "" if the commit was found, or if there is no conclusive result yet. */
 interface CommitSearch {
   readonly isFound: boolean;
   readonly problem: string;
 }
 
-/** How long a range's landings are kept: long enough for the slower GitRepos of the repository to need the same range. */
+/** Long enough for the slower GitRepos of the repository to read the same range from the cache. */
 const rangeTtlMs = 3_600_000;
-/** The number of open pull requests that are kept for one branch. Each of them costs a stream. */
+/** The maximum number of cached open pull requests for one branch. Each of them needs a stream. */
 const openPullRequestsMax = 10;
-/** The search for a commit may fail this often in a row before the failure is shown as a problem. */
+/** A commit lookup may fail this many times in a row before the failure is shown as a problem. */
 const transientFailuresMax = 3;
 
 /**
- * The known git history of all repositories, and the open questions about it.
- *
- * Reading an unknown fact returns "unknownYet" (or null) and records a question. `takeDue` returns the questions to ask, and
- * `answer` takes the results. Each distinct pair has one question, however many streams wait for it.
+ * The cached git history of all repositories, and the pending queries about it.
+ * A cache miss returns "unknownYet" (or null) and queues a query. `takeDue` returns the queries to send, and `answer` receives
+ * their results. Each distinct pair of commits has one query, however many streams wait for it.
  */
 export class GitCache {
   readonly #commits = new Map<string, AncestryCache>();
-  /** Oldest first. A ledger reads a range once, so each is forgotten after `rangeTtlMs`. */
+  /** Oldest first. A ledger reads a range only once, so each is evicted after `rangeTtlMs`. */
   readonly #ranges = new Map<string, Landings & { readonly requestedMs: number }>();
   readonly #pullRequests = new Map<string, PullRequest | null>();
   /** The text of each range's newest commit, and of the last commit of each landing. */
   readonly #texts = new Map<string, LandedText>();
-  /** For the last commit of each landing: the key of a range that has it. */
+  /** For the last commit of each landing: the key of a range that contains it. */
   readonly #rangeKeys = new Map<string, string>();
   readonly #heads = new Map<string, BranchHead>();
-  /** The originals of cherry-picks that the repository does not have, by the newest commit of the range that names them. */
+  /** The cherry-pick originals that are not in the repository, by the newest commit of the range that references them. */
   readonly #unknownOriginals = new Map<string, readonly UnknownOriginal[]>();
   readonly #openPullRequests = new Map<string, OpenPullRequests>();
   readonly #searches = new Map<string, CommitSearch>();
@@ -71,19 +70,22 @@ export class GitCache {
   #revision = 0;
   #canQuery: (host: string) => boolean = () => true;
 
-  /** Instances that share `revisions` never have the same revision, so a reader can change from one to another. */
+  /** Instances that share `revisions` never have the same revision, so a reader can switch between them. */
   constructor(revisions = { last: 0 }) {
     this.#revisions = revisions;
     this.#bumpRevision();
   }
 
-  /** Limits questions to the hosts that some account can reach. Any other question only costs each GitRepo a second verdict. */
+  /**
+   * Limits queries to the hosts that some account can reach. Any other query would only cause a second evaluation of each
+   * GitRepo.
+   */
   setHostFilter(canQuery: (host: string) => boolean): void {
     this.#canQuery = canQuery;
     this.#bumpRevision();
   }
 
-  /** Grows whenever `relation` may return a different answer. */
+  /** Increases whenever `relation` may return a different result. */
   get revision(): number {
     return this.#revision;
   }
@@ -92,7 +94,7 @@ export class GitCache {
     return this.#getAncestry(repository).visitedCount;
   }
 
-  /** The relation of `head` to `base`. Without a repository there is no host to ask, so only equality is known. */
+  /** The relation of `head` to `base`. Without a repository there is no host to query, so only equality is known. */
   relation({ repository, base, head }: CommitPair, now: number): RelationOrUnknown {
     if (base === head) return "same";
     if (repository === null) return "unknownEver";
@@ -100,12 +102,12 @@ export class GitCache {
     return cached ?? this.#enqueueQuery({ kind: "relation", repository, base, head }, now);
   }
 
-  /** Records that a reader needs the answer. */
+  /** Records that a reader needs the result. */
   request(query: GitQuery, now: number): void {
     this.#pending.request(query, now);
   }
 
-  /** The landings of base..head (base "": of head alone). With `awaitsAccess`, a refusal counts as "not yet". */
+  /** The landings of base..head, or of head alone if base is "". With `awaitsAccess`, a denied query gives "unknownYet". */
   landings({ repository, ...range }: CommitRange, now: number, { awaitsAccess = false } = {}): Landings | UnknownResult {
     if (repository === null) return "unknownEver";
     const query: GitQuery = { kind: "pullRequests", ...range, repository };
@@ -119,7 +121,7 @@ export class GitCache {
     return repository !== null && this.#denials.isGivenUp({ repository, kind: "pullRequests" });
   }
 
-  /** The pull request's landing for a commit that first looked like a push. After a restart, asks again about a recent push. */
+  /** The pull request's landing for a commit that first looked like a push. After a restart, a recent push is queried again. */
   lateLanding(
     { repository, ...wanted }: Omit<CommitRange, "base">,
     { isRecent, now }: { isRecent: boolean; now: number },
@@ -144,35 +146,35 @@ export class GitCache {
     return cached === undefined ? this.#enqueueQuery(query, now) : (cached ?? "unknownEver");
   }
 
-  /** The commit's text, if it came with the landings of a range; else null. Records no question. */
+  /** The commit's text, if it was fetched with the landings of a range; otherwise null. Queues no query. */
   commitText({ repository, commit }: { repository: Repository | null; commit: string }): LandedText | null {
     return repository === null ? null : (this.#texts.get(`${getRepositoryKey(repository)} ${commit}`) ?? null);
   }
 
-  /** The landing that ends at the commit, if a range that is still kept has it. Records no question. */
+  /** The landing that ends at the commit, if a cached range contains it. Queues no query. */
   findLandingAt({ repository, commit }: { repository: Repository | null; commit: string }): Landing | undefined {
     const range = repository && this.#rangeKeys.get(`${getRepositoryKey(repository)} ${commit}`);
     return this.#ranges.get(range ?? "")?.landings.find((it) => it.commit === commit);
   }
 
-  /** The cherry-picks with an unknown original, in a range that ends at this commit. Records no question. */
+  /** The cherry-picks with an unknown original, in a range that ends at this commit. Queues no query. */
   unknownOriginals({ repository, commit }: { repository: Repository | null; commit: string }): readonly UnknownOriginal[] {
     return (repository && this.#unknownOriginals.get(`${getRepositoryKey(repository)} ${commit}`)) ?? [];
   }
 
-  /** A branch's open pull requests from the host's last answer, however old it is. Records no question. */
+  /** A branch's open pull requests from the host's last response, however old it is. Queues no query. */
   openPullRequests(query: Extract<GitQuery, { kind: "openPullRequests" }>): OpenPullRequests | undefined {
     return this.#openPullRequests.get(getQueryKey(query));
   }
 
-  /** Says whether the repository has the commit, and asks until it does. */
+  /** Returns whether the repository has the commit, and keeps querying until it does. */
   findCommit(lookup: { repository: Repository; commit: string }, now: number): CommitSearch {
     const search = this.#searches.get(getQueryKey({ kind: "commit", ...lookup })) ?? { isFound: false, problem: "" };
     if (!search.isFound) this.request({ kind: "commit", ...lookup }, now);
     return search;
   }
 
-  /** The branch's head. If there is no answer from `notBeforeMs` or later, asks again and returns null. */
+  /** The branch's head. If there is no result from `notBeforeMs` or later, queues a query and returns null. */
   branchHead(
     branch: { repository: Repository | null; branch: string; isRoutine?: true },
     { now, notBeforeMs }: { now: number; notBeforeMs: number },
@@ -192,18 +194,18 @@ export class GitCache {
     return null;
   }
 
-  /** Adds commits from an answer, a push event or a recording. */
+  /** Adds commits from a query result, a push event or a recording. */
   addCommits(repository: Repository, commits: readonly CommitNode[]): void {
     this.#bumpRevision();
     this.#getAncestry(repository).add(commits);
   }
 
-  /** Makes the failed and the hopeless questions due now, because an installation or an account has changed. */
+  /** Makes the failed and the given-up queries due now, because an installation or an account has changed. */
   retryFailed(now: number): void {
     this.#pending.retryFailed(now);
   }
 
-  /** Returns the due questions, oldest first, up to each owner's limit. Each is in flight until `answer`. */
+  /** Returns the due queries, oldest first, up to each owner's limit. Each is in flight until `answer`. */
   takeDue(now: number): GitQuery[] {
     return this.#pending.takeDue(
       now,
@@ -211,12 +213,12 @@ export class GitCache {
     );
   }
 
-  /** The time when the next question is due; Infinity if none is due before an answer comes. */
+  /** When the next query is due; Infinity if none is due before a result arrives. */
   nextDueMs(): number {
     return this.#pending.nextDueMs();
   }
 
-  /** Takes the result of a question that was sent at `requestedMs`. Returns true if the waiting readers must read again. */
+  /** Handles the result of a query that was sent at `requestedMs`. Returns true if the waiting readers must read again. */
   answer({ query, answer, requestedMs }: { query: GitQuery; answer: GitQueryResult; requestedMs: number }, now: number): boolean {
     const pending = this.#pending.settle(query);
     this.#evictOld(now);
@@ -248,7 +250,7 @@ export class GitCache {
     const wasCached = this.#ranges.has(getQueryKey(query));
     this.#cacheResult(query, answer, requestedMs);
     const isFirst = this.#denials.recordSuccess(query);
-    // The host answers again, so the repository's other failed questions are retried at once.
+    // The host responds again, so the repository's other failed queries are retried immediately.
     const isSameRepository = (it: GitQuery) =>
       !isRoutineQuery(it) && getRepositoryKey(it.repository) === getRepositoryKey(query.repository);
     if (isFirst || hasQueryFailed(pending))
@@ -278,7 +280,7 @@ export class GitCache {
     for (const { commit } of answer.landings) this.#rangeKeys.set(toCommitKey(commit), key);
     if (answer.unknownOriginals?.length) this.#unknownOriginals.set(toCommitKey(query.head), answer.unknownOriginals);
     const range = { landings: answer.landings, root: answer.root, requestedMs };
-    // A promotion belongs to one branch, so each branch has its own answer. A pinned GitRepo has no branch, and uses any answer.
+    // A promotion belongs to one branch, so each branch has its own result. A pinned GitRepo has no branch, and uses any result.
     const anyBranch = getQueryKey({ ...query, branch: "" });
     if (!this.#ranges.has(anyBranch)) this.#ranges.set(anyBranch, range);
     this.#ranges.set(key, range);

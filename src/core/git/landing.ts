@@ -2,7 +2,7 @@ import { toShortHash } from "../fleet/short-hash.ts";
 import type { PullRequest } from "./relation.ts";
 import { type TagEdits, parseTagEdits } from "./tag-edits.ts";
 
-/** One way in which a change reached a branch: a merged pull request, or a pushed commit. */
+/** A change that reached a branch: a merged pull request, or a pushed commit. */
 export interface Landing {
   /** Its last commit. A later commit contains the landing if it contains this one. */
   readonly commit: string;
@@ -10,11 +10,11 @@ export interface Landing {
   readonly rebased?: readonly string[] | undefined;
   /** null for a push. */
   readonly pullRequest: PullRequest | null;
-  /** Set for a carried commit without a pull request. Its lines count as its carrier's, and it gets no entry in the ledger. */
+  /** Set for a carried commit without a pull request. Its lines count as its carrier's, and it gets no ledger entry. */
   readonly isPartOfCarrier?: true | undefined;
-  /** The difference to the commit before it on the branch. null if the host did not list every file. */
+  /** The diff against the previous commit on the branch. null if the host did not list every file. */
   readonly files: readonly ChangedFile[] | null;
-  /** The landings of other branches that came with it, oldest first: by a promotion, in a stack, or as a cherry-pick. */
+  /** The landings that it brought from other branches, oldest first: by a promotion, in a stack, or as a cherry-pick. */
   readonly carries: readonly Landing[];
 }
 
@@ -22,21 +22,21 @@ export interface Landing {
 export interface Landings {
   /** Oldest first. */
   readonly landings: readonly Landing[];
-  /** The commit on which the first landing builds; the range's newest commit if there is none. */
+  /** The base commit of the first landing; the range's newest commit if there are no landings. */
   readonly root: string;
 }
 
 /** How Fleet's commit differs from the ledger's. */
 export interface LandingsDelta {
-  /** The landings that only the new commit has, and those that only the ledger's has. Oldest first. */
+  /** `gained` are only in the new commit, and `lost` only in the ledger's commit. Oldest first. */
   readonly gained: readonly Landing[];
   readonly lost: readonly Landing[];
   /**
-   * The difference from the commit at which `lost` begins to the commit at which `gained` begins, if these differ. Fleet's commit
-   * and the ledger's both contain these landings, so only their lines count.
+   * The delta from the base of `lost` to the base of `gained`, if those differ. Fleet's commit and the ledger's both contain
+   * these landings, so only their lines count.
    */
   readonly between?: LandingsDelta | undefined;
-  /** False if the lists leave a gap, or the host did not give them. Their lines then prove nothing. */
+  /** False if the lists have a gap, or the host did not return them. Their lines then prove nothing. */
   readonly isExact: boolean;
 }
 
@@ -44,13 +44,13 @@ export interface ChangedFile {
   readonly path: string;
   /** Differs from `path` if the file was moved. */
   readonly oldPath: string;
-  /** By the hash of a line: how often it was added (above 0) or removed (below 0). Empty if lines do not show the change. */
+  /** By line hash: how often the line was added (positive) or removed (negative). Empty if the change has no line diff. */
   readonly lines: Readonly<Record<string, number>>;
-  /** Where the changed lines are in the file, from the top. Absent if that is not known, or there are too many blocks. */
+  /** The positions of the changed lines, in file order. Absent if they are not known, or there are too many blocks. */
   readonly blocks?: readonly DiffBlock[] | undefined;
-  /** Set if every changed line names an image or a version. */
+  /** Set if every changed line specifies an image or a version. */
   readonly isBump?: true | undefined;
-  /** The image tags that the patch changes, if the file may hold Helm values (`parseTagEdits`). */
+  /** The image tags that the patch changes, if the file may contain Helm values (`parseTagEdits`). */
   readonly tags?: TagEdits | undefined;
 }
 
@@ -64,12 +64,12 @@ export interface DiffBlock {
 const blocksMax = 50;
 const versionLine = /^[+-][\s"-]{0,80}[\w.]{0,40}(?:image|tag|version|digest)"?:/i;
 
-/** A longer patch is a generated file. It counts as changed as a whole, like a binary one. */
+/** A longer patch is assumed to be a generated file. Like a binary file, it counts as changed as a whole. */
 const linesMax = 5_000;
 
 /**
- * Reduces a patch to hashes of its lines and the images that it names, so that no line of a repository is held in memory or
- * stored. Empty lines do not count.
+ * Reduces a patch to line hashes and image references, so that no line of a repository is kept in memory or stored. Empty lines
+ * are ignored.
  */
 export function parseChangedFile(file: { path: string; oldPath: string; patch: string | null }): ChangedFile {
   const changed = (file.patch ?? "").split("\n").filter((it) => /^[+-]\s*\S/.test(it));
@@ -93,7 +93,7 @@ function parseBlocks(patch: string): readonly DiffBlock[] {
   let line = 0;
   for (const text of patch.split("\n")) {
     const [, start, count] = /^@@ -(\d{1,9})(?:,(\d{1,9}))? /.exec(text) ?? [];
-    // A hunk without former lines has the number of the line before it.
+    // If a hunk has no old lines, its header has the number of the preceding line.
     if (start !== undefined) line = Number(start) + Number(count === "0");
     if (line === 0) return [];
     if (text.startsWith("+") || text.startsWith("-")) {
@@ -107,8 +107,8 @@ function parseBlocks(patch: string): readonly DiffBlock[] {
 }
 
 /**
- * Takes the files of a landing's commits, oldest first. Leaves out a file if one commit only added lines to it, and the next one
- * took just these away. A squash of the same commits would not have that file either.
+ * Takes the files of a landing's commits, oldest first. Omits a file if one commit only added lines to it, and the next one
+ * removed exactly those. A squash of the same commits would not include that file either.
  */
 export function removeCancelledFiles(files: readonly ChangedFile[]): readonly ChangedFile[] {
   const byPath = Map.groupBy(files, (it) => it.path);
@@ -121,7 +121,7 @@ function isCancelledOut(changes: readonly ChangedFile[]): boolean {
   return addition.removed + removal.added === 0 && addition.line === removal.line && addition.added === removal.removed;
 }
 
-/** True for fleet.yaml, and for any file that it may name in `valuesFiles`. */
+/** True for fleet.yaml, and for any file that it may list in `valuesFiles`. */
 export function mayHoldValues({ path }: Pick<ChangedFile, "path">): boolean {
   return /\.(?:ya?ml|json)$/.test(path) && !/(?:^|\/)(?:Chart\.yaml$|templates\/)/.test(path);
 }
@@ -133,12 +133,12 @@ export function addCount(counts: Map<string, number>, key: string, count: number
   else counts.set(key, sum);
 }
 
-/** The landings and all that they carry, in one list. Each landing comes after the landings that it carries. */
+/** Each landing comes after the landings that it carries. */
 export function flattenLandings(landings: readonly Landing[]): readonly Landing[] {
   return landings.flatMap((it) => [...flattenLandings(it.carries), it]);
 }
 
-/** The pull requests of the landings, oldest first, each once. */
+/** Oldest first, without duplicates. */
 export function listLandedPullRequests(landings: readonly Landing[]): readonly PullRequest[] {
   const all = flattenLandings(landings).flatMap((it) => it.pullRequest ?? []);
   return [...new Map(all.map((it) => [it.number, it])).values()];

@@ -5,16 +5,16 @@ import type { GitQuery, PendingQuery } from "./query.ts";
 import type { Landing } from "./landing.ts";
 import { getRepositoryKey } from "./parse-repository.ts";
 
-// A host has a merged commit some seconds before it names the pull request. Until then, the commit looks like a push.
+// A host returns a merged commit some seconds before it links the pull request. Until then, the commit looks like a push.
 
 type RangeQuery = Extract<GitQuery, { kind: "pullRequests" }>;
 
-/** The pauses before a range that has a push is asked for again. The first pause ends within the default settle time. */
+/** The delays before a range that contains a push is queried again. The first ends within the default settle time. */
 const recheckDelaysMs = [10_000, 20_000, 40_000, 120_000];
-/** If the host has failed to describe a commit, the range is also asked for hourly after these pauses, for a day. */
+/** If the request for a commit's details has failed, the range is then also queried hourly for a day. */
 const partialRechecksMax = recheckDelaysMs.length + 24;
 
-/** Schedules a question again whose answer may lack a pull request. Returns false if the answer is final. */
+/** Reschedules a query if a pull request may be missing from its result. Returns false if the result is final. */
 export function scheduleRecheck(pending: PendingQuery, result: GitQueryResult, now: number): boolean {
   const { query, rechecks = 0 } = pending;
   if (query.kind !== "pullRequests" || result.kind !== "pullRequests" || query.base === "") return false;
@@ -32,7 +32,7 @@ export function scheduleRecheck(pending: PendingQuery, result: GitQueryResult, n
   return true;
 }
 
-/** Remembers the commits that looked like pushes, and their landings if the host names a pull request for them later. */
+/** Tracks the commits that looked like pushes, and their landings if the host links them to a pull request later. */
 export class LateLandings {
   /** By repository, branch and commit. null for a push. */
   readonly #byCommit = new Map<string, Landing | null>();
@@ -42,16 +42,16 @@ export class LateLandings {
     return this.#byCommit.get(toCommitKey(location, commit));
   }
 
-  /** Notes a push that an earlier process has found. */
+  /** Records a push that an earlier process found. */
   recordPush(location: Pick<RangeQuery, "repository" | "branch">, commit: string): void {
     this.#byCommit.set(toCommitKey(location, commit), null);
     evictOldest(this.#byCommit, limits.gitQueriesMax);
   }
 
-  /** Notes the landings of an answer. Returns true if a push has turned out to be a pull request. */
+  /** Returns true if a push has turned out to be a pull request. */
   recordLandings(range: RangeQuery, landings: readonly Landing[]): boolean {
     let hasLateLanding = false;
-    // A pinned GitRepo has no branch, and reads the answer for any branch.
+    // A pinned GitRepo has no branch, and uses the result for any branch.
     for (const location of [range, { ...range, branch: "" }]) {
       for (const landing of landings) {
         const cached = this.get(location, landing.commit);

@@ -1,8 +1,7 @@
 import type { CommitNode } from "./relation.ts";
 
 /**
- * Puts each commit after its parents, and keeps the order otherwise. Hosts list commits by date, and two of them can have the
- * same second, or come from different clocks.
+ * A stable topological sort. Hosts list commits by date, but two commits can have the same second, or come from different clocks.
  */
 export function sortParentsFirst<Commit extends CommitNode>(commits: readonly Commit[]): readonly Commit[] {
   const unvisited = new Map(commits.map((it) => [it.sha, it]));

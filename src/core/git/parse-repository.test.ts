@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parseRepository, getRepositoryProject } from "./parse-repository.ts";
 
-describe("repository names from every form that a GitRepo's repo may have", () => {
+describe("parses every form of a GitRepo's repo", () => {
   test.each([
     ["https://github.com/acme/shop"],
     ["https://github.com/acme/shop.git"],
@@ -61,11 +61,11 @@ describe("repository names from every form that a GitRepo's repo may have", () =
     ["https://github.com/acme/a%0Ab"],
     ["https://github.com/acme/a%E2%80%AEb"],
     ["https://github.com/acme/100%"],
-  ])("%j names none", (repo) => {
+  ])("%j is not a repository", (repo) => {
     expect(parseRepository(repo)).toBeNull();
   });
 
-  test("never throws, and what it returns cannot leave its place in a path", () => {
+  test("never throws, and its results cannot escape their path segment", () => {
     fc.assert(
       fc.property(
         fc.oneof(

@@ -5,16 +5,15 @@ import type { Repository } from "./relation.ts";
 const scpLike = /^(?:[^@/\s]+@)?([A-Za-z0-9.-]+):(?!\/\/)(.+)$/;
 const schemes = new Set(["http:", "https:", "ssh:", "git:", "git+ssh:", "git+https:"]);
 /**
- * One part of a path, decoded. Bitbucket writes a user as `~name`. Names on Azure DevOps can have spaces, brackets and all of
- * Unicode's visible characters. The signs that end or escape a part of a path are left out.
+ * One decoded path segment. Bitbucket writes a user as `~name`. Names on Azure DevOps can have spaces, brackets and all visible
+ * Unicode characters. Characters that end or escape a path segment are excluded.
  */
 const pathPart = /^(?!\.\.?$)~?(?:[\w .()[\]!&@^-]|[^\p{ASCII}\p{C}\p{Zl}\p{Zp}]){1,100}$/u;
 
 /**
- * The repository that a GitRepo's `spec.repo` names: https, ssh and scp-like forms, with and without `.git`, port and user.
- *
- * Returns null if the text names no `owner/name` on a host; never throws. A port is dropped: it is not part of the
- * repository. `ssh.github.com` (ssh over 443) and `www.github.com` are github.com.
+ * Parses a GitRepo's `spec.repo`: https, ssh and scp-like forms, with and without `.git`, port and user.
+ * Returns null if the text has no host and `owner/name`; never throws. A port is dropped: it does not identify the repository.
+ * `ssh.github.com` (ssh over 443) and `www.github.com` become github.com.
  */
 export function parseRepository(repo: string): Repository | null {
   if (repo.length > 2_048) return null;
@@ -41,7 +40,7 @@ function parseUncached(repo: string): Repository | null {
   return { host: normalizeHost(location.host), owner: parts.join("/"), name };
 }
 
-/** "" if the percent signs encode no text. */
+/** Returns "" if the percent-encoding is invalid. */
 function decodePathPart(part: string): string {
   try {
     return decodeURIComponent(part);
@@ -63,9 +62,8 @@ function normalizeHost(host: string): string {
 }
 
 /**
- * The project that holds a repository, which is the same in its HTTPS and SSH addresses. Azure DevOps writes
- * ORG/PROJECT/_git/NAME and v3/ORG/PROJECT/NAME, and may leave out a project that is named as the repository. Bitbucket writes
- * scm/KEY/NAME and KEY/NAME.
+ * The project that contains a repository, which is the same in its HTTPS and SSH URLs. Azure DevOps uses ORG/PROJECT/_git/NAME
+ * and v3/ORG/PROJECT/NAME, and may omit a project that has the repository's name. Bitbucket uses scm/KEY/NAME and KEY/NAME.
  */
 export function getRepositoryProject(repository: Repository | null): string {
   if (repository === null) return "";
@@ -86,7 +84,7 @@ export function getRepositoryKey(repository: Repository): string {
 }
 
 /**
- * A key that is equal for all spellings of one repository: its `getRepositoryKey`, or the text itself if it cannot be parsed.
+ * A key that is equal for all spellings of one repository: see `getRepositoryKey`. Text that cannot be parsed is its own key.
  * Always compare `spec.repo` values by this key.
  */
 export function parseRepositoryKey(repo: string): string {

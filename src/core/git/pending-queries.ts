@@ -11,33 +11,33 @@ import {
 import { getOwnerKey, getRepositoryKey } from "./parse-repository.ts";
 
 /**
- * How long a comparison waits for a range that ends at the same commit, because the range's commits may answer it. The wait is
+ * How long a comparison waits for a range that ends at the same commit, because the range's commits may resolve it. The wait is
  * short, so that a long range does not delay a pending status.
  */
 const rangeWaitMs = 5_000;
 
 interface OwnerQueue {
-  /** Questions that wait only until fewer than `inFlightMax` are in flight, oldest first. */
+  /** Queries that wait only until fewer than `inFlightMax` are in flight, oldest first. */
   readonly waiting: Set<PendingQuery>;
   readonly inFlightMax: number;
   inFlight: number;
 }
 
 /**
- * The questions that have no final answer yet. Each one waits in its owner's queue, is in flight, or is paused after an answer
- * that was of no use. A step reads only the front of each queue, so its cost does not grow with the number of questions.
+ * The queries that have no final result yet. Each waits in its owner's queue, is in flight, or is paused after an unusable
+ * result. A step reads only the head of each queue, so its cost does not grow with the number of queries.
  */
 export class PendingQueries {
   readonly #byKey = new Map<string, PendingQuery>();
-  /** Only owners with a question that waits or is in flight. */
+  /** Contains only the owners that have a waiting or in-flight query. */
   readonly #queues = new Map<string, OwnerQueue>();
   readonly #paused = new Set<PendingQuery>();
-  /** The comparisons that wait for an unanswered range (`rangeWaitMs`), by the range's newest commit. */
+  /** The comparisons that wait for a pending range query (`rangeWaitMs`), by the range's newest commit. */
   readonly #waitingForRange = new Map<string, PendingQuery[]>();
   /** No pause ends before this time. */
   #resumeAtMs = Infinity;
 
-  /** Records that a reader needs the answer, and queues the question if it is new. */
+  /** Records that a reader needs the result, and queues the query if it is new. */
   request(query: GitQuery, now: number): PendingQuery {
     const key = getQueryKey(query);
     let pending = this.#byKey.get(key);
@@ -59,7 +59,7 @@ export class PendingQueries {
     return pending;
   }
 
-  /** Returns the due questions, up to each owner's limit. Each is in flight until `settle`. */
+  /** Returns the due queries, up to each owner's limit. Each is in flight until `settle`. */
   takeDue(now: number, isResolved: (query: GitQuery) => boolean = () => false): GitQuery[] {
     if (this.#resumeAtMs <= now) this.#resume(now);
     const due: GitQuery[] = [];
@@ -79,7 +79,7 @@ export class PendingQueries {
     return due;
   }
 
-  /** The time when `takeDue` has work; Infinity if it has none before an answer comes. */
+  /** When `takeDue` next has work; Infinity if it has none before a result arrives. */
   nextDueMs(): number {
     let next = this.#resumeAtMs;
     for (const queue of this.#queues.values())
@@ -87,14 +87,14 @@ export class PendingQueries {
     return next;
   }
 
-  /** Notes that a question is no longer in flight; `pause` or `close` must follow. undefined if it was forgotten meanwhile. */
+  /** Marks a query as no longer in flight; `pause` or `close` must follow. Returns undefined if it was evicted meanwhile. */
   settle(query: GitQuery): PendingQuery | undefined {
     this.#getQueue(query).inFlight -= 1;
     this.#release(query);
     return this.#byKey.get(getQueryKey(query));
   }
 
-  /** Asks again at the question's `notBeforeMs`. */
+  /** Retries the query at its `notBeforeMs`. */
   pause(pending: PendingQuery): void {
     this.#paused.add(pending);
     this.#resumeAtMs = Math.min(this.#resumeAtMs, pending.notBeforeMs);
@@ -123,7 +123,7 @@ export class PendingQueries {
     this.pause(pending);
   }
 
-  /** Queues the comparisons that waited for this range, after any answer. One that has failed meanwhile keeps its pause. */
+  /** Queues the comparisons that waited for this range, after any result. One that has failed meanwhile stays paused. */
   #release(query: GitQuery): void {
     if (query.kind !== "pullRequests") return;
     for (const pending of this.#waitingForRange.get(toHeadKey(query)) ?? []) {
@@ -145,14 +145,14 @@ export class PendingQueries {
     }
   }
 
-  /** Forgetting a question is safe: its reader asks again. */
+  /** Evicting a query is safe: its reader requests it again. */
   #evictOldest(): void {
     if (this.#byKey.size <= limits.gitQueriesMax) return;
     const [oldest] = this.#byKey.values();
     if (oldest !== undefined) this.close(oldest);
   }
 
-  /** Each repository owner has three queues: for the order of commits, for details, and for routine questions. */
+  /** Each repository owner has three queues: for the order of commits, for details, and for routine queries. */
   #getQueue(query: GitQuery): OwnerQueue {
     const owner = `${getOwnerKey(query.repository)} ${isRoutineQuery(query)} ${isDetailQuery(query)}`;
     const inFlightMax = isRoutineQuery(query) ? 1 : limits.ownerQueriesMax;

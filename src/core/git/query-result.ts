@@ -2,7 +2,7 @@ import type { UnknownOriginal } from "./cherry-pick-trailers.ts";
 import type { Landings } from "./landing.ts";
 import type { CommitNode, CommitText, LandedText, PullRequest } from "./relation.ts";
 
-/** The host's answer to an `GitQuery`, or the reason for no answer. `retryAtMs` is 0 if the host gave no time for a retry. */
+/** The host's response to a `GitQuery`, or the reason why it failed. `retryAtMs` is 0 if the host specified no retry time. */
 export type GitQueryResult =
   | {
       readonly kind: "relation";
@@ -18,7 +18,7 @@ export type GitQueryResult =
       /** The text of the range's newest commit. */
       readonly headText?: CommitText | null;
       readonly texts?: readonly (readonly [commit: string, text: LandedText])[];
-      /** Set if some commits count as pushes only because the host keeps failing to describe them. */
+      /** Set if some commits are treated as pushes only because the requests for their details keep failing. */
       readonly isPartial?: true | undefined;
       readonly unknownOriginals?: readonly UnknownOriginal[];
     }
@@ -30,7 +30,7 @@ export type GitQueryResult =
       readonly kind: "noRepository";
       readonly reason: string;
       readonly isForbidden?: true;
-      /** Set if the answer comes from a recording, so that asking again is useless. */
+      /** Set if the result comes from a recording, so a retry is useless. */
       readonly isFinal?: true;
     }
   | { readonly kind: "unavailable"; readonly retryAtMs: number; readonly reason: string };

@@ -2,7 +2,7 @@ import { limits } from "../limits.ts";
 import { getRepositoryKey } from "./parse-repository.ts";
 import type { Repository } from "./relation.ts";
 
-/** A question to the host of a repository. `tenant` is set if it comes from a namespace's own `GitCache`. */
+/** A request to a repository's host. `tenant` is set if it comes from a namespace's own `GitCache`. */
 export type GitQuery = QueryParams & { readonly tenant?: string };
 
 type QueryParams =
@@ -17,21 +17,21 @@ type QueryParams =
       readonly base: string;
       readonly head: string;
       readonly branch: string;
-      /** True if the originals of cherry-picked commits are wanted too. */
+      /** True to also fetch the originals of cherry-picked commits. */
       readonly withOriginals?: boolean;
     };
 
-/** True if no report waits for the answer. Routine questions have their own queue and retry delays, so they delay no report. */
+/** True if no report waits for the result. Routine queries have their own queue and retry delays, so they delay no report. */
 export function isRoutineQuery(query: GitQuery): boolean {
   return query.kind === "branchHead" && query.isRoutine === true;
 }
 
-/** True if the question is not about the order of commits. Such questions have their own queue, so they block no comparison. */
+/** True if the query is not about the order of commits. Such queries have their own queue, so they block no comparison. */
 export function isDetailQuery({ kind }: GitQuery): boolean {
   return kind !== "relation" && kind !== "branchHead";
 }
 
-/** Equal for two questions that have the same answer. */
+/** Equal for two queries that have the same result. */
 export function getQueryKey(query: GitQuery): string {
   const repository = getRepositoryKey(query.repository);
   if (query.kind === "branchHead" || query.kind === "openPullRequests")
@@ -44,40 +44,43 @@ export function getQueryKey(query: GitQuery): string {
 }
 
 /**
- * A question without a final answer. It is asked again at `notBeforeMs`: soon after a failure, hourly if the host does not know,
- * and no more once no reader wants the answer (`isQueryAbandoned`).
+ * A query without a final result. It is retried at `notBeforeMs`: soon after a failure, hourly after it was given up, and never
+ * once no reader needs the result (`isQueryAbandoned`).
  */
 export interface PendingQuery {
   readonly query: GitQuery;
   notBeforeMs: number;
-  /** `lastNeededMs`: when a reader last needed the answer. `lastWokenMs`: when the readers were last woken; 0 if never. */
+  /** `lastNeededMs`: when a reader last requested the result. `lastWokenMs`: when the readers were last woken; 0 if never. */
   lastNeededMs: number;
   lastWokenMs: number;
   failures: number;
-  /** The time when the host first said that it does not know the commit; Infinity if it never did. */
+  /** When the host first responded that the commit was not found; Infinity if it never did. */
   unknownSinceMs: number;
-  /** The time when the host first refused the question; absent if it never did. */
+  /** When the host first denied the query; absent if it never did. */
   deniedSinceMs?: number | undefined;
-  /** How often the question was scheduled again because its answer may lack a pull request (late-landings.ts). */
+  /** How often the query was rescheduled because a pull request may be missing from its result (late-landings.ts). */
   rechecks?: number;
-  /** True if the host keeps refusing, or the commit was unknown for 5 min. Reads as "unknownEver"; asked again hourly. */
+  /** True if the host keeps denying it, or the commit was not found for 5 min. Readers get "unknownEver"; retries are hourly. */
   isGivenUp: boolean;
-  /** Set if the question is hopeless only because the account lacks the repository or a permission, which a person can grant. */
+  /**
+   * Set if the query was given up only because the account has no access to the repository or misses a permission, which can be
+   * granted.
+   */
   isAccessMissing?: true | undefined;
 }
 
 /**
- * True if no reader needs the answer any more: the readers were woken, and none asked again. The extra hour is for a message that
- * waits for a retry, because it asks only when its turn comes.
+ * True if the readers were woken, and none requested the result again. The extra hour is for a message that waits for a retry,
+ * because it requests the result only when it is processed again.
  */
 export function isQueryAbandoned({ lastNeededMs, lastWokenMs }: PendingQuery, now: number): boolean {
   return lastNeededMs < lastWokenMs && now - lastNeededMs >= limits.queryAgainMs;
 }
 
 /**
- * Decides whether to wake the readers after a question got no useful answer. They are woken if the
- * result is now "unknownEver", and from time to time, to see whether they still need the answer. They are not woken every
- * time, because a repository may have a thousand GitRepos.
+ * Decides whether to wake the readers after a query got no usable result. They are woken if the result is now "unknownEver", and
+ * periodically, to check whether they still need it. They are not woken every time, because a repository may have a thousand
+ * GitRepos.
  */
 export function shouldWakeReaders(pending: PendingQuery, now: number): boolean {
   if (!pending.isGivenUp && pending.notBeforeMs - pending.lastNeededMs < limits.queryAgainMs / 2) return false;
@@ -87,14 +90,14 @@ export function shouldWakeReaders(pending: PendingQuery, now: number): boolean {
 
 const queryRetryMinMs = 1_000;
 
-/** Schedules a failed question again: after a doubling pause, and not before the time that the host gave. */
+/** Uses exponential backoff, and never retries before the time that the host specified. */
 export function scheduleQueryRetry(pending: PendingQuery, now: number, retryAtMs: number): void {
   pending.failures += 1;
   const pauseMs = Math.min(queryRetryMinMs * 2 ** (pending.failures - 1), limits.queryRetryMaxMs);
   pending.notBeforeMs = Math.max(now + pauseMs, retryAtMs);
 }
 
-/** Records that the commit was not found on the git host. After 5 min of this, the question is hopeless. */
+/** Records that the commit was not found on the git host. After 5 min of this, the query is given up. */
 export function recordUnknownCommit(pending: PendingQuery, now: number): void {
   pending.failures = 0;
   pending.isAccessMissing = undefined;
@@ -103,12 +106,12 @@ export function recordUnknownCommit(pending: PendingQuery, now: number): void {
   pending.notBeforeMs = now + (pending.isGivenUp ? limits.queryAgainMs : limits.queryUnknownCommitMs);
 }
 
-/** True if the question has had an answer that was of no use. */
+/** True if the query has had an unusable result. */
 export function hasQueryFailed({ failures, isGivenUp, deniedSinceMs }: PendingQuery): boolean {
   return failures > 0 || isGivenUp || deniedSinceMs !== undefined;
 }
 
-/** Two commits that a reader asks about. Without a repository, there is no host to ask. */
+/** Two commits to compare. `repository` is null if there is no host to query. */
 export interface CommitPair {
   readonly repository: Repository | null;
   readonly base: string;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { type ReflogEntry, haveSameRef, isRollbackInReflog, updateReflog, reflogEntriesMax } from "./reflog.ts";
 
-/** Each word is `COMMIT@BRANCH`, or a commit that is pinned. It gets ready unless it ends with "!". */
+/** Each word is `COMMIT@BRANCH`, or a pinned commit. It becomes ready unless it ends with "!". */
 function after(words: string): readonly ReflogEntry[] {
   let visits: readonly ReflogEntry[] = [];
   let last = "";
@@ -17,7 +17,7 @@ function after(words: string): readonly ReflogEntry[] {
 
 const manyOnMain = Array.from({ length: 100 }, (_, index) => `m${index}@main`).join(" ");
 
-describe("a step between two diverged commits is a return", () => {
+describe("a move between two diverged commits is a rollback", () => {
   test.each([
     ["to the release before", "v1 v2 v1", "v2", "v1", true],
     ["across releases", "v1 v2 v3 v1", "v3", "v1", true],
@@ -33,7 +33,7 @@ describe("a step between two diverged commits is a return", () => {
   });
 });
 
-describe("two commits are of the same ref", () => {
+describe("two commits have the same ref", () => {
   test.each([
     ["on one branch", "a@main b@main!", true],
     ["not on two", "a@main b@next", false],
@@ -44,7 +44,7 @@ describe("two commits are of the same ref", () => {
   });
 });
 
-test("the visits are bounded, and keep the running commit", () => {
+test("the reflog is bounded, and keeps the running commit", () => {
   const visits = after(`a@main ${manyOnMain.replaceAll("@main", "@main!")}`);
   expect(visits).toHaveLength(reflogEntriesMax);
   expect(visits[0]).toMatchObject({ commit: "a", state: "runs" });

@@ -1,12 +1,12 @@
 import { hash } from "node:crypto";
 import type { RelationLookup } from "./relation.ts";
 
-// Git cannot order two releases on different branches, so they are ordered by when they came to the GitRepo. The list works like
-// a browser's history: going back does not reorder it, and a new commit replaces the releases that were rolled back.
+// Git cannot order two releases on different branches, so they are ordered by when the GitRepo picked them up. This reflog works
+// like a browser's history: going back does not reorder it, and a new commit replaces the releases that were rolled back.
 
-/** A commit that came to a GitRepo. Both ids are short, because every stream stores its visits. */
+/** A commit that a GitRepo picked up. Both ids are short, because every stream stores its reflog. */
 export interface ReflogEntry {
-  /** The first digits of the commit. */
+  /** An abbreviated SHA. */
   readonly commit: string;
   /** A hash of the branch or the pin that brought it; "" if that is not known. */
   readonly ref: string;
@@ -18,7 +18,7 @@ export interface ReflogEntry {
 export interface ReflogUpdate {
   readonly commit: string;
   readonly ref: { readonly branch: string; readonly revision: string } | null;
-  /** True if the GitRepo had another commit in the previous pass. */
+  /** True if the GitRepo had another commit in the previous evaluation. */
   readonly isNew: boolean;
   readonly isReady: boolean;
 }
@@ -27,18 +27,18 @@ export const reflogEntriesMax = 20;
 const commitLength = 12;
 const refLength = 6;
 
-/** A visit for a commit of which only the outcome is known. */
+/** An entry for a commit whose ref is not known. */
 export function newReflogEntry(commit: string, state: ReflogEntry["state"]): ReflogEntry {
   return { commit: commit.slice(0, commitLength), ref: "", state };
 }
 
-/** Updates the visits with the GitRepo's current commit. Returns `reflog` itself if there is nothing new. */
+/** Adds the GitRepo's current commit. Returns the same array if nothing has changed. */
 export function updateReflog(
   reflog: readonly ReflogEntry[],
   { commit, ref, isNew, isReady }: ReflogUpdate,
 ): readonly ReflogEntry[] {
   const existing = reflog[findEntryIndex(reflog, commit)];
-  // After a change of the spec, Fleet still shows the former commit for a while. That commit keeps its ref, unless it gets ready.
+  // After a spec change, Fleet still shows the previous commit for a while. That commit keeps its ref, unless it becomes ready.
   if (commit === "" || (existing !== undefined && !isNew && !isReady)) return reflog;
   const entry = { ...newReflogEntry(commit, existing?.state ?? "seen"), ref: ref === null ? "" : hashRef(ref) };
   if (existing?.ref === entry.ref && existing.state === "runs") return reflog;
@@ -61,14 +61,16 @@ export function isCommitRunning(reflog: readonly ReflogEntry[] | undefined, comm
   return reflog?.[findEntryIndex(reflog, commit)]?.state === "runs";
 }
 
-/** True if `head` ran before `base` came. Going from `base` to `head` is then a rollback. */
+/** True if `head` ran before the GitRepo picked up `base`. Going from `base` to `head` is then a rollback. */
 export function isRollbackInReflog(reflog: readonly ReflogEntry[] | undefined, base: string, head: string): boolean {
   if (reflog === undefined) return false;
   const index = findEntryIndex(reflog, head);
   return index !== -1 && reflog[index]?.state !== "seen" && index < findEntryIndex(reflog, base);
 }
 
-/** Git's relation, except that a return to a diverged commit is "behind". This gives the order, not what a commit contains. */
+/**
+ * Wraps git's relation, so that a return to a diverged commit is "behind". Use it for order, not to test what a commit contains.
+ */
 export function addReflogOrder(relation: RelationLookup, reflog: readonly ReflogEntry[] | undefined): RelationLookup {
   return (base, head) => {
     const inGit = relation(base, head);
@@ -91,7 +93,7 @@ function hashRef({ branch, revision }: NonNullable<ReflogUpdate["ref"]>): string
   return hash("sha256", revision === "" ? `branch ${branch}` : `revision ${revision}`, "hex").slice(0, refLength);
 }
 
-/** Appends a visit, and drops the releases that were rolled back, so that deploying one of them later is not a rollback. */
+/** Also drops the releases that were rolled back, so that deploying one of them later is not a rollback. */
 function appendEntry(reflog: readonly ReflogEntry[], entry: ReflogEntry): readonly ReflogEntry[] {
   const running = reflog.findIndex((it) => it.state === "runs");
   const isRolledBack = (it: ReflogEntry, index: number) => running !== -1 && index > running && it.state === "ran";
@@ -99,7 +101,7 @@ function appendEntry(reflog: readonly ReflogEntry[], entry: ReflogEntry): readon
 }
 
 /**
- * Drops one visit of the older half if there are too many. The last commit that ran from each branch or pin is kept longest,
+ * Drops one entry of the older half if there are too many. The last commit that ran from each branch or pin is kept longest,
  * because people roll back to these commits.
  */
 function trimReflog(reflog: readonly ReflogEntry[]): readonly ReflogEntry[] {

@@ -1,7 +1,7 @@
 /**
  * The relation of a candidate to a base in git history (src/core/git/README.md#the-order-table).
- * `unknownYet`: the API is down, or the commit was not found on the git host yet. Wait and ask again.
- * `unknownEver`: the commit is not in the repository, or its host cannot be asked. Only the order observed in Fleet is known.
+ * `unknownYet`: the API is down, or the commit was not found on the git host yet. Wait and retry.
+ * `unknownEver`: the commit is not in the repository, or its host cannot be queried. Only the order observed in Fleet is known.
  */
 export type Relation = "same" | "ahead" | "behind" | "diverged" | "unknownEver";
 export type UnknownResult = "unknownYet" | "unknownEver";
@@ -31,7 +31,7 @@ export interface CommitText {
   readonly firstLine: string;
 }
 
-/** What the host says about the last commit of a landing. */
+/** The host's details about the last commit of a landing. */
 export interface LandedText extends CommitText {
   /** The login of the commit's author. Absent unless the host links the author's address to an account. */
   readonly login?: string | undefined;
@@ -39,7 +39,7 @@ export interface LandedText extends CommitText {
   readonly mergedMs?: number | undefined;
 }
 
-/** A pull request that came in with a range of commits. */
+/** A pull request that belongs to a range of commits. */
 export interface PullRequest {
   readonly number: number;
   /** A commit contains the pull request if it contains this commit. */

@@ -8,7 +8,7 @@ export interface TagEdits {
   readonly others: "none" | "harmless" | "unclear";
 }
 
-/** A key of a map, or an item of a list, as far as a hunk shows it. */
+/** A YAML map key or list item, as far as it is visible in a hunk. */
 interface Field {
   readonly key: string;
   readonly indent: number;
@@ -21,7 +21,7 @@ interface Field {
 /** A longer patch is not read. A change of Helm values usually has only a few lines. */
 const patchLengthMax = 20_000;
 
-/** The keys that choose which values a cluster gets, or that hold a part of an image's reference. */
+/** The keys that select which values a cluster gets, or that contain a part of an image reference. */
 const imageAffectingKey =
   /^(?:cluster(?:Name|Group|Selector|GroupSelector)|valuesFiles|chart|repo|repository|registry|digest|tag|image|<<)$/;
 

@@ -126,7 +126,7 @@ describe("the group's status text", () => {
     });
   });
 
-  test("many that are waited for are counted and not named: each change would be another status", () => {
+  test("many pending GitRepos are counted and not named, because each change would need another status", () => {
     expect(descriptionOf("GitRepoDeploying", many(40, "deploying")).description).toBe("0/40 GitRepos deployed, 40 waiting");
   });
 

@@ -60,8 +60,8 @@ export function combineRollouts(
 }
 
 /**
- * The member whose failure is reported for the group; null if there is none. A failure from before the commit counts only once
- * all other members have an outcome, because the commit's author waits for these outcomes.
+ * The member whose failure is reported for the group; null if there is none. A pre-existing failure counts only once all other
+ * members have an outcome, because the commit's author waits for these outcomes.
  */
 function findFailedMember(members: readonly Rollout[], { total, ready, failed }: GitRepoCounts): Rollout | null {
   const failing = members.filter((it) => it.phase === "failed");

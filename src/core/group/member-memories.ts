@@ -7,8 +7,8 @@ import type { EvaluatedMember } from "./repository-groups.ts";
 const memoriesBytesMax = 131_072;
 
 /**
- * The rollout memories that a group's stream stores, one a line, so that a restart postpones no deadline. Keeps only the oldest
- * rollouts that have not been ready for a while: one failed member is enough for the group to fail.
+ * Serializes the rollout memories that a group's stream stores, one per line, so that a restart does not postpone a deadline.
+ * Keeps only the oldest rollouts that have not been ready for a while: one failed member is enough for the group to fail.
  */
 export function serializeMemberMemories(evaluated: readonly EvaluatedMember[], now: number): string {
   let bytes = 0;
@@ -25,7 +25,7 @@ export function serializeMemberMemories(evaluated: readonly EvaluatedMember[], n
     .join("\n");
 }
 
-/** Finds one GitRepo's memory in the text of `serializeMemberMemories`; null if it is not there. */
+/** Finds one GitRepo's memory in the output of `serializeMemberMemories`; null if it is not there. */
 export function findMemberMemory(text: string, uid: string): RolloutMemory | null {
   for (const line of text.split("\n")) {
     const memory = line.includes(uid) ? restoreMemory(line) : null;

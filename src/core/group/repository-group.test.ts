@@ -20,7 +20,7 @@ describe("which GitRepos form a group", () => {
     }
   });
 
-  test("each shard has a group of its own: it knows no other GitRepos", () => {
+  test("each shard has its own group, because it watches no other GitRepos", () => {
     expect(of({ shard: "blue" }).name).toBe("github.com/acme/shop@main [blue]");
     expect(of({ shard: "blue", branch: "", revision: "a".repeat(40) }, () => ["main"])).toEqual(of({ shard: "blue" }));
   });

@@ -38,7 +38,7 @@ export function getGroupKeyPrefix({ namespace, repo }: Pick<GitRepoRecord, "name
   return `${namespace}/${repository === null ? truncate(repo, limits.globLengthMax) : getRepositoryKey(repository)}`;
 }
 
-/** The shard's suffix in a group's name; "" without a shard. A shard knows only its own GitRepos, so it has its own groups. */
+/** The shard's suffix in a group's name; "" without a shard. A shard watches only its own GitRepos, so it has its own groups. */
 export function formatShardSuffix(shard: string): string {
   return shard === "" ? "" : ` [${shard}]`;
 }

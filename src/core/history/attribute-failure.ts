@@ -6,7 +6,7 @@ import { verdictTexts } from "../message/sentences/verdict-labels.ts";
 
 /**
  * Records a failure that began before the newest rollout on the rollout that caused it, as pull request comments do. The newest
- * rollout is then only held up, unless it `hadFailed` itself.
+ * rollout is then only blocked, unless it `hadFailed` itself.
  */
 export function attributePreexistingFailure(
   rollouts: readonly PastRollout[],

@@ -34,7 +34,8 @@ export function toBundleMessage(report: BundleReport, context: BundleContext): M
   return {
     ...message,
     event: selectEvent(report, context),
-    // "first" would begin a rollout for every bundle. That is not needed, because the stamps show what a new stream has missed.
+    // "first" would begin a rollout for every bundle. That is not needed, because the bundle revisions show what a new stream has
+    // missed.
     relation: message.relation === "first" ? "ahead" : message.relation,
     lastDeployedCommit: own?.running?.commit,
     pullRequests: landings.filter((it) => it.number !== 0),
@@ -43,7 +44,7 @@ export function toBundleMessage(report: BundleReport, context: BundleContext): M
     rollout: { ...message.rollout, phase, failure, clusters, waitingFor, changed: change === "some", changes },
     forHistory: {
       change,
-      // A bundle can leave without a commit, when the GitRepo's `paths` change.
+      // A bundle can be removed without a commit, when the GitRepo's `paths` change.
       ...(isRemovalRollout(report.rollout) && { isOtherContent: true }),
       title: "",
       author: "",
@@ -60,7 +61,7 @@ export function toBundleMessage(report: BundleReport, context: BundleContext): M
   };
 }
 
-/** True if a parent folder's bundle, which runs well, has only got the files of its child. */
+/** True if the bundle of a parent folder is healthy, and only the files of its child folder have changed. */
 export function reportsOnlyChildChange({ followsChild, versions }: BundleReport, own: BundleHistory | undefined): boolean {
   if (followsChild !== true || own?.current.state !== "deployed") return false;
   const listNumbers = (all: readonly Version[] = []) => all.map((it) => it.version).sort();
@@ -79,8 +80,8 @@ function selectEvent(
 }
 
 /**
- * The message's landings that concern this bundle. While another bundle fails, each message repeats all outcomes since the
- * GitRepo's last success. Outcomes up to this bundle's last success are left out, because its history has them.
+ * The message's landings that affect this bundle. While another bundle fails, each message repeats all outcomes since the
+ * GitRepo's last success. Outcomes up to this bundle's last success are omitted, because its history has them.
  */
 function selectLandings(name: string, { message, own, change }: BundleContext): BundlesReport["landings"] {
   const { bundles } = getHistoryDetails(message);

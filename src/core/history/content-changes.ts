@@ -4,8 +4,8 @@ import { compareBundleRevisions } from "../verdict/bundles/bundle-difference.ts"
 import type { RolloutHistory } from "./rollout-history.ts";
 import { getHistoryDetails } from "./update-rollouts.ts";
 
-// A commit does not always say whether the content is new. A forced update fetches another chart under the same commit, and
-// another stage's overlay gives new deployment ids to the same files. So the bundles' stamps (revision and digest) are compared.
+// A commit does not always show whether the content is new. A forced update fetches another chart under the same commit, and
+// another stage's overlay gives new deployment ids to the same files. So the bundles' revisions and digests are compared.
 
 /** True if the message is about a commit that has had its outcome. */
 export function isRepeatedCommit({ rollout }: Message, { current }: Pick<RolloutHistory, "current">): boolean {
@@ -16,7 +16,9 @@ export function hasNewFailure({ failure }: Pick<MessageRollout, "failure">): boo
   return failure !== null && failure.standingSinceMs === undefined;
 }
 
-/** Marks a message as "no change" if the clusters read the same files as before, and as undecided while the stamp is unknown. */
+/**
+ * Marks a message as "no change" if the clusters read the same files as before, and as undecided while the revision is unknown.
+ */
 export function clearNoOpChange(message: Message, before: RolloutHistory | null, { stamp }: DesiredContent = {}): Message {
   const { rollout } = message;
   if (before?.stamp === undefined || before.rollouts[0]?.commit === rollout.key.commit || hasNewFailure(rollout)) return message;
@@ -51,7 +53,7 @@ interface ContentUpdate {
   readonly content: DesiredContent;
 }
 
-/** Notes the content that the next message is compared with, and which clusters have which versions. */
+/** Records the content that the next message is compared with, and which clusters have which versions. */
 export function recordHistoryContent(after: RolloutHistory, { before, message, content }: ContentUpdate): RolloutHistory {
   const { current, running, rollouts } = after;
   const hasOutcome = message.rollout.phase !== "deploying";

@@ -14,7 +14,7 @@ import { verdictTexts } from "../message/sentences/verdict-labels.ts";
 
 type HealthFields = Pick<RolloutHistory, "current" | "running" | "rollouts">;
 
-/** The app that a history is about. The texts of the history's causes leave out this app's name. */
+/** The app that a history is about. The texts of the history's causes omit this app's name. */
 export function getHistorySubject({ name: bundle, shortName, app }: BundleNames, { commit }: Message): NamedApps {
   return { commit, listed: [{ name: app?.name ?? shortName, bundle }] };
 }
@@ -31,7 +31,7 @@ export function describeFailureCause(
   const sentence = (hasRun ? buildDegradedSentence : buildFailureSentence)(verdict, { apps });
   const { isDrift, isOnlyModified } = verdict.failure ?? {};
   const prefix = isDrift === true || (hasRun && isOnlyModified === true) ? `${verdictTexts.edited.label}: ` : "";
-  // The cause stands beside a count of ready clusters, so its own count must say what it counts.
+  // The cause is shown next to a count of ready clusters, so its own count needs a label.
   const isCounted = verdict.failure?.kind === "cluster" && Boolean(sentence.plainPrefix);
   const counted = isCounted ? { ...sentence, plainPrefix: `${sentence.plainPrefix} ${prefix ? "changed" : "failed"}` } : sentence;
   const { cause, causeFields } = buildCauseLine(counted, limits.summaryMax - prefix.length);
@@ -41,7 +41,7 @@ export function describeFailureCause(
 /** Updates only the health in a bundle's history, while Fleet has not written the Bundle for its new commit. */
 export function updateBundleHealth(own: BundleHistory, report: BundleReport, message: Message): BundleHistory {
   const { failed, runsWellMeanwhile, revision, clusters } = report;
-  // A Job can write some Bundles before it fails. The health of such a newer revision says nothing about the stored revision.
+  // A Job can write some Bundles before it fails. The health of such a newer revision does not apply to the stored revision.
   if (own.deletedMs !== undefined || own.stamp === undefined || parseBundleRevision(own.stamp).revision !== revision) return own;
   if (failed !== undefined) return { ...own, ...applyFailure(own, failed, message), clusters, unreadyCause: undefined };
   const hasFailed = own.current.state === "failed" || own.current.state === "degraded";

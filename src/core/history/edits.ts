@@ -4,7 +4,7 @@ import { getEntryId } from "../pull-requests/ledger.ts";
 import { getRolloutLandings } from "./landing-changes.ts";
 import type { PastRollout } from "./rollout-history.ts";
 
-/** Notes on the newest rollout, which has just succeeded, the landings whose lines it has changed or restored. */
+/** Records on the newest rollout, which has just succeeded, the landings whose lines it has changed or restored. */
 export function recordLandingEdits(rollouts: readonly PastRollout[], { forHistory }: Message): readonly PastRollout[] {
   const [newest, ...older] = rollouts;
   const updates = (forHistory?.bundles?.edits ?? []).filter(
@@ -18,7 +18,7 @@ export function recordLandingEdits(rollouts: readonly PastRollout[], { forHistor
   return edits.length === 0 ? rollouts : [{ ...newest, edits }, ...older];
 }
 
-/** The first edit of a landing's lines since they were last whole; undefined if none is known. */
+/** The first edit of a landing's lines since they were last intact; undefined if none is known. */
 export function findLandingEdit(id: string, rollouts: readonly PastRollout[]): LandingEdit | undefined {
   const last = rollouts.flatMap((it) => it.edits ?? []).find((it) => it.id === id);
   return last?.by === "" ? undefined : last;

@@ -4,7 +4,7 @@ import { listAffectedPullRequests } from "../message/pull-request-view.ts";
 import { isEntrySuccessful, isEntryOpen } from "../pull-requests/ledger.ts";
 import type { LastChange, PastPullRequest, PastPush, PastRollout, RemovedPullRequest } from "./rollout-history.ts";
 
-/** The landings that a rollout brings and takes away. In these lists, a push is a pull request with the number 0. */
+/** The landings that a rollout adds and removes. In these lists, a push is a pull request with the number 0. */
 export interface LandingChanges {
   readonly added: readonly PastPullRequest[];
   readonly removed: readonly RemovedPullRequest[];
@@ -31,12 +31,15 @@ export function toLandingLists({ added, removed }: LandingChanges): LandingLists
   };
 }
 
-/** No real URL or login is longer. A longer value is dropped and not cut, because a cut value would point to something else. */
+/**
+ * No real URL or login is longer. A longer value is dropped and not truncated, because a truncated value would point to something
+ * else.
+ */
 const addressMax = 400;
 
 /**
- * The landings that a message brings and takes away. A pull request is left out if it changed nothing here, or if the `older`
- * rollouts show that it runs already: after a crash, a message may begin at an older commit.
+ * The landings that a message adds and removes. A pull request is omitted if it changed nothing here, or if the `older` rollouts
+ * show that it runs already: after a crash, a message may begin at an older commit.
  */
 export function computeLandingChanges(message: Message, older: readonly PastRollout[]): LandingChanges {
   const isSuccess = message.rollout.phase === "ready";
@@ -50,7 +53,7 @@ export function computeLandingChanges(message: Message, older: readonly PastRoll
       ? [{ ...toPastPullRequest(it), by, reason: it.state?.reason }]
       : [];
   });
-  // A rollout without a success brings only open pull requests. The others ran before it, and were only not reported yet.
+  // A rollout without a success adds only open pull requests. The others ran before it, and just had not been reported yet.
   const isAdded = (it: NamedPullRequest) =>
     getRemovalReason(it, message) === undefined && (isSuccess || it.state === undefined || isEntryOpen(it.state));
   const added = related.filter((it) => isAdded(it) && it.impact !== "none" && !isLandingRunning(it, older));
@@ -87,7 +90,7 @@ export function mergeLandingChanges(earlier: LandingChanges, later: LandingChang
   return { added: deduplicate([...kept, ...later.added]), removed: deduplicate([...later.removed, ...earlier.removed]) };
 }
 
-/** True if the message names each landing of the rollout, as brought or as taken away. */
+/** True if the message lists each landing of the rollout, as added or as removed. */
 export function listsEveryLanding(message: Message, rollout: PastRollout): boolean {
   const listed = listMessageLandings(message);
   return getRolloutLandings(rollout).added.every((it) => includesLanding(listed, it));

@@ -15,7 +15,7 @@ import {
 import type { PastRollout, CommitDescription, RolloutHistory } from "./rollout-history.ts";
 import { getHistoryDetails } from "./update-rollouts.ts";
 
-/** Adds the pull requests that the git host has named late to the rollouts that brought them or took them away. */
+/** Adds the pull requests that the git host identified late to the rollouts that added or removed them. */
 export function addLateLandings(history: RolloutHistory, message: Message): RolloutHistory {
   if (message.pullRequestsPending === true || message.forHistory === undefined) return history;
   const landings = listMessageLandings(message).filter((it) => it.impact !== "none");
@@ -72,7 +72,7 @@ function completeLandings(rollout: PastRollout, { message, rolloutByLanding, old
     return by === undefined ? [] : [{ ...toPastPullRequest(it), by, reason: it.state?.reason }];
   });
   const last = brought.findLast((it) => it.mergeCommit === rollout.commit) ?? brought.at(-1);
-  // A stream remembers only its last commits. The landings of older commits all get their state with a later commit.
+  // A stream keeps only its last commits. The landings of older commits all get their state with a later commit.
   const isFollowed = rollout.deployedMs === undefined || [...rolloutByLanding.values()].includes(rollout);
   const isListed = listedAfter === undefined || older.some((it) => it.commit === listedAfter);
   return {

@@ -40,7 +40,7 @@ test("the clusters are in the history and not in a Delivery, and neither a resta
   expect(story.told.length).toBe(before);
 });
 
-test("a cluster that has left is taken out", () => {
+test("a cluster that has left the target is removed", () => {
   const story = begin();
   story.remove("BundleDeployment", "shop-c1");
   story.bundle({ desiredReady: 1 });

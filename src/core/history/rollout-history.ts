@@ -15,7 +15,7 @@ export interface RolloutHistory extends Pick<DesiredContent, "stamp" | "hasOwnVa
   readonly namespace: string;
   /**
    * The name of the GitRepo, not that of the Kubernetes object. A HelmOp is `helmop/NAME`: its `repo` is the chart, its `branch`
-   * the version or range that it asks for, and each `commit` a version of the chart.
+   * the requested version or range, and each `commit` a version of the chart.
    */
   readonly gitRepo: string;
   /** "" for the unnamed target. */
@@ -29,7 +29,7 @@ export interface RolloutHistory extends Pick<DesiredContent, "stamp" | "hasOwnVa
   /** Set if `branch` is a revision. */
   readonly isPinned?: true | undefined;
   readonly labels?: StageLabels | undefined;
-  /** What the GitRepo is called, taken as one app. Absent if an earlier version wrote the history: readers then guess. */
+  /** The GitRepo's name as a single app. Absent if an earlier version wrote the history: readers then guess. */
   readonly app?: AppName | undefined;
   /** The first 2,000 of the target's clusters. Absent if an earlier version wrote the history. */
   readonly clusters?: readonly HistoryCluster[] | undefined;
@@ -37,7 +37,10 @@ export interface RolloutHistory extends Pick<DesiredContent, "stamp" | "hasOwnVa
   readonly lease?: string | undefined;
   /** The folders that the GitRepo reads; absent for the whole repository. GitRepos of the same folders can be stages of one app. */
   readonly paths?: readonly string[] | undefined;
-  /** Set for a tenant that has a grant for the repository. Without it, a tenant's history is no stage of another namespace's app. */
+  /**
+   * Set for a tenant that has a grant for the repository. Without it, a tenant's history cannot be a stage of another namespace's
+   * app.
+   */
   readonly isGranted?: true | undefined;
   /** Nothing is known of the time before this. It moves forwards when old rollouts are dropped. */
   readonly knownSinceMs: number;
@@ -57,7 +60,7 @@ export interface RolloutHistory extends Pick<DesiredContent, "stamp" | "hasOwnVa
    * Newest first. A commit that changed nothing has no rollout. A commit that returns, or gets other content, has a second one.
    */
   readonly rollouts: readonly PastRollout[];
-  /** The GitRepo's only bundle. If `parent` is set, the bundle that this history is about. */
+  /** The GitRepo's only bundle. In the history of one bundle among several, the bundle that this history is about. */
   readonly bundle?: BundleNames | undefined;
   /** Set if the GitRepo has several bundles. */
   readonly bundleCount?: number | undefined;
@@ -67,7 +70,7 @@ export interface RolloutHistory extends Pick<DesiredContent, "stamp" | "hasOwnVa
   readonly parent?: RolloutHistory | undefined;
   /** Set by a reader who shows the history that all clusters shared before each stage had its own. Never stored. */
   readonly isRetired?: true | undefined;
-  /** Only for one bundle among several: one line on a problem that is no failure yet. */
+  /** Only for one bundle among several: one line on a problem that is not a failure yet. */
   readonly unreadyCause?: string | undefined;
   /** Only for one bundle among several. See `TargetBundle.isSkipped`. */
   readonly isSkipped?: true | undefined;
@@ -104,9 +107,9 @@ export interface BundleHistory extends Pick<
 }
 
 /**
- * - waiting: the rollout has no outcome long after its deadline, or its Pods show a fault.
+ * - waiting: the rollout has no outcome long after its deadline, or its Pods show a failure.
  * - degraded: a commit that had run has failed.
- * - unknown: no Notification keeps the history any more, so nothing is known of the time after `current.sinceMs`.
+ * - unknown: no Notification writes the history any more, so nothing is known of the time after `current.sinceMs`.
  */
 export const currentStates = ["deploying", "waiting", "deployed", "failed", "degraded", "removed", "unknown"] as const;
 export type CurrentState = (typeof currentStates)[number];
@@ -172,7 +175,7 @@ export type RolloutOutcome = (typeof rolloutOutcomes)[number];
 
 export interface PastRollout extends CommitDescription {
   readonly commit: string;
-  /** The first line of the commit's message, and its author. Each is "" if the git host could not be asked. */
+  /** The first line of the commit's message, and its author. Each is "" if the git host could not be queried. */
   readonly title: string;
   readonly author: string;
   /** Set if the pull request or push that ended with `commit` did not touch the target: the rollout brings only earlier ones. */
@@ -187,17 +190,20 @@ export interface PastRollout extends CommitDescription {
   /** When the rollout first ran on every cluster; absent if it never did. It ran until the `deployedMs` of a newer rollout. */
   readonly deployedMs?: number | undefined;
   /**
-   * Set if the GitRepo was deleted while this was the newest rollout. It equals `deployedMs` if this rollout took the app off the
-   * target. Nothing ran from then until a newer one was deployed.
+   * Set if the GitRepo was deleted while this was the newest rollout. It equals `deployedMs` if this rollout removed the app from
+   * the target. Nothing ran from then until a newer one was deployed.
    */
   readonly removedMs?: number | undefined;
-  /** Set if the commit ran already when the history began. The times then say when it was first seen, and it is no deployment. */
+  /**
+   * Set if the commit was already running when the history began. The times then record when it was first seen, and it does not
+   * count as a deployment.
+   */
   readonly wasFound?: true | undefined;
   /** Set if this rollout is a rollback: the newer commit that it left. */
   readonly rolledBackFrom?: string | undefined;
-  /** Set if the rollout failed only because of trouble that began before it. */
+  /** Set if the rollout failed only because of a problem that began before it. */
   readonly isHeldUp?: true | undefined;
-  /** The landings whose lines the rollout changed or restored, without taking the landings away. */
+  /** The landings whose lines the rollout changed or restored, without removing the landings. */
   readonly edits?: readonly LandingEdit[] | undefined;
   /** The rollout's last failure. It stays after a recovery. */
   readonly failure?: PastFailure | undefined;
@@ -213,11 +219,11 @@ export interface PastRollout extends CommitDescription {
   /** The pushes that no longer run once this rollout is deployed. Absent if there are none. */
   readonly pushesTakenAway?: readonly (PastPush & Pick<RemovedPullRequest, "by" | "reason">)[] | undefined;
   /**
-   * Set if the four lists above may be incomplete: the git host could not be asked, or there were too many landings. The rollout
-   * may then have taken away older pull requests without listing them.
+   * Set if the four lists above may be incomplete: the git host could not be queried, or there were too many landings. The
+   * rollout may then have removed older pull requests without listing them.
    */
   readonly mayLackPullRequests?: true | undefined;
-  /** Set beside `mayLackPullRequests` while the git host is still being asked. Its answer completes the lists. */
+  /** Set together with `mayLackPullRequests` while the git host is still being queried. Its response completes the lists. */
   readonly pullRequestsPending?: true | undefined;
   /** What happened to the bundles. Absent if Fleet's objects did not show that. */
   readonly changes?: RolloutChanges | undefined;
@@ -225,11 +231,13 @@ export interface PastRollout extends CommitDescription {
 
 export interface PastFailure extends StoredCause {
   readonly sinceMs: number;
-  /** When the target ran well again, with this commit or a later one. Absent until then. */
+  /** When the target was healthy again, with this commit or a later one. Absent until then. */
   readonly untilMs?: number | undefined;
   /** Fleet's message, with line ends. */
   readonly error: string;
-  /** The first few apps that Fleet's Job could not read. Their own histories lack this rollout, because it wrote no Bundle. */
+  /**
+   * The first few apps that Fleet's Job could not read. Their own histories do not have this rollout, because it wrote no Bundle.
+   */
   readonly unreadApps?: readonly string[] | undefined;
 }
 
@@ -246,7 +254,7 @@ export interface PastPullRequest {
 
 export interface PastPush {
   readonly commit: string;
-  /** The first line of its message, and its author. Each is "" if the git host could not be asked. */
+  /** The first line of its message, and its author. Each is "" if the git host could not be queried. */
   readonly title: string;
   readonly author: string;
   /** "" if the server's pages are not known. */

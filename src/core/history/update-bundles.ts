@@ -94,7 +94,7 @@ function applyBundleReport(
       : detectBundleChange(report, own, input.message);
   const message = toBundleMessage(report, { message: input.message, own, change });
   const isOpen = own === undefined ? rollout.clusters.total > 0 : ["deploying", "waiting"].includes(own.current.state);
-  // Every commit makes every bundle wait for Fleet. That wait is no rollout of a bundle which the commit does not change.
+  // Every commit makes every bundle wait for Fleet. For a bundle that the commit does not change, that wait is not a rollout.
   const isUnaffected = rollout.phase === "deploying" && change !== "some" && !isOpen;
   const unreadyCause = isUnready ? describeWaitCause(message.rollout, message.apps).cause : undefined;
   if (isUnaffected) return own === undefined ? [] : [{ ...own, bundle: names, unreadyCause, isSkipped: undefined }];
@@ -121,8 +121,8 @@ function updateBundleHistory(
 }
 
 /**
- * Turns a GitRepo's history into the history of its only bundle, when a second bundle comes. The rollout that is under way is
- * left out, because it may concern only the new bundle.
+ * Converts a GitRepo's history into the history of its only bundle, when a second bundle is added. The rollout in progress is
+ * omitted, because it may affect only the new bundle.
  */
 function convertSingleBundle(history: RolloutHistory | null): readonly BundleHistory[] {
   if (history?.bundle === undefined) return [];
@@ -149,7 +149,7 @@ function detectBundleChange(report: BundleReport, own: BundleHistory | undefined
   return compareBundleRevisions(own.stamp, stamp) !== "none" || (isRevised && hasNewFailure(rollout)) ? "some" : "none";
 }
 
-/** Whether the commit changed a bundle that has no history yet. There is no stamp to compare with, so the landings decide. */
+/** Whether the commit changed a bundle that has no history yet. There is no revision to compare with, so the landings decide. */
 function detectFirstChange({ names }: BundleReport, { forHistory, isRestated, relation }: Message): HistoryData["change"] {
   const isMatched = forHistory?.bundles?.landings.some((it) => it.bundles?.includes(names.name));
   return isMatched === true && isRestated !== true && relation !== "first" ? "some" : "none";

@@ -14,7 +14,7 @@ import { trimHistory, rolloutsBytesMax, rolloutsMax } from "./trim-history.ts";
 import { updateHistory } from "./update-history.ts";
 import { type StoredHistory, toHistoryName } from "./stored-history.ts";
 
-// What a real stream says, and what becomes of it, is in test/stories/scenarios/rollouts-*.txt.
+// What a real stream sends, and the resulting history, is in test/stories/scenarios/rollouts-*.txt.
 
 const rule = sampleRule("history");
 
@@ -73,7 +73,7 @@ test("an earlier version's history gets its last changes with the first message,
   ]);
 });
 
-describe("a message that comes again", () => {
+describe("a duplicate message", () => {
   const messages = [said("GitRepoDeploying", [1, 1]), said("GitRepoFailed", [1, 2]), said("GitRepoReady", [1, 3])];
   const kept = afterAll(...messages);
 
@@ -82,18 +82,18 @@ describe("a message that comes again", () => {
     expect(messages.map((it) => after(kept, it))).toEqual([null, null, null]);
   });
 
-  test("changes nothing if the next process has made it anew", () => {
+  test("changes nothing if the next process has created it again", () => {
     expect(after(kept, said("GitRepoReady", [1, 9]))).toBeNull();
     expect(after(kept, said("GitRepoDeploying", [1, 9]))).toBeNull();
   });
 
-  test("is told from a newer one whose number was used before, or whose process has a slow clock", () => {
+  test("is distinguished from a newer one whose number was used before, or whose process has a slow clock", () => {
     for (const message of [said("GitRepoDegraded", [1, 9], { sequence: 2 }), said("GitRepoDegraded", [1, 2], { sequence: 4 })])
       expect(outcomesOf(after(kept, message)!)).toEqual(["degraded"]);
   });
 });
 
-test("a second writer that lags behind changes nothing, and one that says the same adds no rollout", () => {
+test("a second writer that lags behind changes nothing, and one that reports the same adds no rollout", () => {
   const kept = afterAll(said("GitRepoReady", [1, 1]), said("GitRepoDeploying", [2, 5]));
   expect(after(kept, said("GitRepoReady", [1, 2], { sequence: 99 }), "other")).toBeNull();
   expect(outcomesOf(after(kept, said("GitRepoReady", [2, 6]), "other")!)).toEqual(["deployed", "deployed"]);
@@ -111,7 +111,7 @@ test("a commit of unknown descent that changes nothing does not make the unfinis
   expect(outcomesOf(kept)).toEqual(["deployed", "replaced", "deployed"]);
 });
 
-test("the end of a GitRepo that has no history makes none", () => {
+test("the deletion of a GitRepo that has no history creates none", () => {
   expect(after(null, said("GitRepoRemoved", [1, 1]))).toBeNull();
 });
 
@@ -123,7 +123,7 @@ describe("the bounds", () => {
     expect(history.knownSinceMs).toBe(4_000);
   });
 
-  test("keep every rollout however large they are, and say which have lost pull requests", () => {
+  test("keep every rollout however large they are, and record which have lost pull requests", () => {
     const title = "😀".repeat(100);
     const pullRequests = Array.from({ length: 100 }, (_, index) => samplePullRequest(index, { title }));
     const takenAway = pullRequests.map((it) => ({ ...it, by: "revert" }) as const);

@@ -12,7 +12,7 @@ import { summarizeError } from "../message/errors/error-text.ts";
 import { limits } from "../limits.ts";
 import { truncateError } from "../message/errors/truncate-error.ts";
 
-/** The history after a message; null if the message changes nothing. So a message that comes twice costs no write. */
+/** Applies a message to the history; null if the message changes nothing. So a duplicate message costs no write. */
 export function updateHistory(stored: StoredHistory | null, input: HistoryInput): StoredHistory | null {
   const { message, writer } = input;
   const { sequence, createdMs } = message;

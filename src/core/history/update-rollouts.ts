@@ -50,7 +50,7 @@ export function getHistoryDetails({ forHistory, commitText, rollout }: Message):
   return forHistory ?? { title, author, error: formatFullError(rollout.failure), ...(rollout.changed && { change: "some" }) };
 }
 
-/** The message's versions, or the former ones while Fleet's objects do not show any. */
+/** The message's versions, or the previous ones while Fleet's objects do not show any. */
 export function getMessageVersions(message: Message, previous: CommitDescription | undefined): CommitDescription["versions"] {
   const { versions = previous?.versions } = getHistoryDetails(message);
   return versions?.length === 0 ? undefined : versions;
@@ -61,10 +61,10 @@ function beginsRollout(message: Message, { newest, landings }: { newest: PastRol
   if (newest.removedMs !== undefined || getHistoryDetails(message).isOtherContent === true) return true;
   if (newest.commit === rollout.key.commit || event === "GitRepoDegraded") return false;
   const { change } = getHistoryDetails(message);
-  // A stream that begins anew has not seen what happened since the newest rollout.
+  // A stream that starts again has not seen what happened since the newest rollout.
   if (change === "some" || relation === "first") return true;
   if (change === undefined && rollout.changed && rollout.phase !== "deploying") return true;
-  // Only a descendant commit can finish a rollout. Otherwise a change that was taken back before it ran would count as deployed.
+  // Only a descendant commit can finish a rollout. Otherwise a change that was removed before it ran would count as deployed.
   if (newest.deployedMs === undefined) return getRolledBackFrom(message) !== "" || (relation !== "ahead" && relation !== "same");
   return rollout.phase === "ready" && landings.added.length + landings.removed.length > 0;
 }
@@ -77,7 +77,7 @@ function createRollout(message: Message, older: readonly PastRollout[]): PastRol
   const { event, relation, rollout, createdMs } = message;
   const { commit } = rollout.key;
   const { title = "", author = "", lastChange } = older.find((it) => it.commit === commit) ?? {};
-  // Messages have `rolledBackFrom` for as long as Fleet stays behind that commit. A move forwards in that time is no rollback.
+  // Messages have `rolledBackFrom` for as long as Fleet stays behind that commit. A move forwards in that time is not a rollback.
   const isRollback = event === "GitRepoRolledBack" || (relation !== "ahead" && message.rolledBackFrom !== "");
   const rolledBackFrom = isRollback ? getRolledBackFrom(message) : "";
   const isUnseen = relation === "first" || (older.length === 0 && getHistoryDetails(message).change !== "some");
@@ -131,8 +131,8 @@ function applyDetails(
 }
 
 /**
- * True if the message knows nothing of the pull requests that run. That is so if the process died before it stored their
- * success, and a force-push took them away before the next one began.
+ * True if the message does not account for the pull requests that run. That happens if the process died before it stored their
+ * success, and a force-push removed them before the next process started.
  */
 function skipsRunning(message: Message, { rollouts, running }: PriorState): boolean {
   const ran = rollouts.find((it) => it.deployedMs !== undefined);
@@ -163,7 +163,7 @@ function endFailure(rollout: PastRollout, untilMs: number): PastRollout {
 
 /**
  * Marks the rollouts that a rollback undoes: all since the last rollout of the commit that it returns to. If that commit has no
- * rollout, because it changed nothing, they are found by the landings that the rollback takes away.
+ * rollout, because it changed nothing, they are found by the landings that the rollback removes.
  */
 function markRolledBack(older: readonly PastRollout[], rollback: PastRollout): readonly PastRollout[] {
   const { commit, rolledBackFrom } = rollback;

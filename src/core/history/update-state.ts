@@ -18,7 +18,7 @@ export interface HistoryInput {
   readonly writer: string;
 }
 
-/** The history of a GitRepo, or of one of its bundles, after a message about it; null if the message says nothing of it. */
+/** Applies a message to the history of a GitRepo, or of one of its bundles; null if the message has no information for it. */
 export function updateHistoryState(
   before: RolloutHistory | null,
   input: HistoryInput,
@@ -51,7 +51,7 @@ function applyChange(before: RolloutHistory | null, { message, rule }: HistoryIn
     isPinned: gitRepo.revision !== "" || undefined,
     clusters,
   } as const;
-  // An old event may not match the rollout's phase. Only the gate, the versions and the placement are news.
+  // An old event may not match the rollout's phase. Only the gate, the versions and the placement are updated.
   if (restatesOutcome(message) && !continuesFailure(message, before?.current))
     return before?.current.commit === rollout.key.commit ? { ...updateVersions(before, message), ...placement, gate } : null;
   const rollouts = updateRollouts(before ?? { rollouts: [] }, message);
@@ -134,7 +134,7 @@ function buildCurrentCommit(message: Message, { before, rollouts }: CurrentSourc
   return { ...facts, state: isWaiting ? "waiting" : "deploying", sinceMs, ...cause };
 }
 
-/** What describes the message's commit in any state. The history supplies a title or versions that the message lacks. */
+/** What describes the message's commit in any state. The history supplies a title or versions that are missing in the message. */
 function getCommitFacts(
   message: Message,
   { before, rollouts }: CurrentSources,
@@ -166,7 +166,7 @@ function buildRunningCommit(
   );
 }
 
-/** A rollout that takes the app off the target is deployed and removed in the same moment. */
+/** A rollout that removes the app from the target is deployed and removed at the same time. */
 function applyAppRemoval(before: RolloutHistory | null, input: HistoryInput): RolloutHistory | null {
   if (before?.current.state === "removed") return before;
   const after = applyChange(before, input);

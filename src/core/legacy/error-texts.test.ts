@@ -28,6 +28,6 @@ test.each([
   "Deployed, then changed on 1/1 clusters: c1: shop-web: ConfigMap shop/web differs in data.color",
   "4/4 clusters failed: c1, c2, c3 and 1 more: shop-web: not ready since 12:00 UTC: Deployment shop/web: Replicas: 0/1",
   "Not deployed in time, 0/1 clusters ready: Fleet has not given the change to the cluster (bundle shop-web, cluster c7)",
-])("Signalman's own words stay: %s", (sentence) => {
+])("Signalman's own text stays: %s", (sentence) => {
   expect(sanitizeLegacySentence(sentence)).toBe(sentence);
 });

@@ -1,18 +1,19 @@
 import { newDeploymentErrorSource } from "../fleet/errors/error-source.ts";
 import { readError, sanitizeError } from "../fleet/errors/read-error.ts";
 
-/*
+/**
  * Up to build 4 (test/upgrade/README.md), 0.1.0 stored Fleet's errors unfiltered, inside Signalman's sentences. This file filters
- * those stored texts.
- * Nothing stored says whether a bundle took values from a Secret, so each error of a cluster is treated as if it could quote a
- * Secret. Signalman's own words around the error stay.
+ * those stored texts. The stored data does not show whether a bundle took values from a Secret, so every cluster error is treated
+ * as if it could quote a Secret. Signalman's own text around the error is kept.
  */
 
 const name = String.raw`[a-z0-9][-a-z0-9.]{0,252}`;
 const names = String.raw`${name}(?:, ${name})*(?: and \d+ more)?`;
 const onlyNames = new RegExp(`^${names}$`);
 
-/** What Signalman puts before an error: names of clusters and of a bundle, the place of an overdue wait, and its start. */
+/**
+ * What Signalman puts before an error: names of clusters and of a bundle, the location of an overdue wait, and its start time.
+ */
 const ownPrefix = new RegExp(
   String.raw`^(?:${[
     `${names}: `,
@@ -38,17 +39,17 @@ const overdueSentences: ReadonlySet<string> = new Set([
   "the commit brought no bundles",
   "a cluster has no BundleDeployment yet",
 ]);
-/** The openings of failures that come from a poll, a Job or Fleet's controller. These never see a Secret's values. */
+/** The prefixes of failures that come from a poll, a Job or Fleet's controller. These have no access to a Secret's values. */
 const nonClusterFailure = /^Fleet (?:could not apply this|uninstalled |cannot update a bundle)/;
 
-/** Filters a stored error of a cluster, with or without Signalman's words before it. */
+/** Filters a stored cluster error, with or without Signalman's prefix. */
 export function sanitizeLegacyClusterError(text: string): string {
   const prefix = ownPrefix.exec(text)?.[0] ?? "";
   const error = text.slice(prefix.length);
   return prefix + sanitizeError(error, !ownReason.test(error) && !overdueSentences.has(error));
 }
 
-/** Filters a stored sentence of the form `opening: names: reason`, as `formatSentence` writes it. */
+/** Filters a stored sentence of the form `prefix: names: reason`, as `formatSentence` writes it. */
 export function sanitizeLegacySentence(sentence: string): string {
   const end = sentence.indexOf(": ") + 2;
   if (end < 2 || onlyNames.test(sentence.slice(end)) || nonClusterFailure.test(sentence)) return sanitizeError(sentence, false);

@@ -7,7 +7,7 @@ export interface LegacyPullRequestLists {
   readonly reverts?: readonly { pullRequest?: NamedPullRequest | null | undefined; byName: string }[] | undefined;
 }
 
-/** The message with these pull requests in `alsoAffected`, each with the state that its list stood for. */
+/** Adds these pull requests to the message's `alsoAffected`, each with the state that its list implied. */
 export function migrateLegacyLists(
   message: Message,
   { arrivedPullRequests = [], departed, reverts = [] }: LegacyPullRequestLists,

@@ -1,6 +1,6 @@
 import type { CommentRow, RowDetail } from "../message/comment/comment-row.ts";
 
-// Releases up to 0.3.0 stored a row's detail as a `headline`, in these words. They never change.
+// Releases up to 0.3.0 stored a row's detail as a `headline`, with these texts. They must never change.
 
 const months = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 const preexistingPrefixes = {
@@ -10,7 +10,7 @@ const preexistingPrefixes = {
   deployed: "Change deployed; other parts failing",
 } as const;
 
-/** The headline of a row that is stored. A release that Signalman is rolled back to reads it. */
+/** The headline of a stored row. An older release reads it after a downgrade. */
 export function formatLegacyHeadline({ detail, offline }: Pick<CommentRow, "detail" | "offline">): string | undefined {
   if (detail?.kind === "offline") return `Deployed; offline: ${formatNames(detail.names, offline)}`;
   if (detail?.kind === "waiting")
@@ -26,7 +26,7 @@ function formatNames(names: readonly string[], count: number): string {
   return first.join(", ") + (first.length > 0 && count > first.length ? ` and ${count - first.length} more` : "");
 }
 
-/** The detail that a stored headline stands for; undefined if it says no more than the row's state. */
+/** Parses a stored headline into a detail; undefined if the headline only repeats the row's state. */
 export function parseLegacyHeadline(headline: string, { updatedMs }: Pick<CommentRow, "updatedMs">): RowDetail | undefined {
   const offline = /^Deployed; offline: (.*?)(?: and \d+ more)?$/s.exec(headline)?.[1];
   if (offline !== undefined) return { kind: "offline", names: offline.split(", ") };

@@ -53,7 +53,7 @@ test("an earlier version's messages and rows lose the value, and keep field and 
   expect(stream?.queue[0]?.rollout.failure?.message).toBe(error.replace("zq7", "[withheld]"));
 });
 
-test("this version's errors were read when they came, so a value that is no Secret's stays", () => {
+test("this version's errors were filtered when they arrived, so a value that is not from a Secret stays", () => {
   expect(hasUnsanitizedError(stored)).toBe(false);
   expect(restoreStream(stored)?.queue).toEqual([message]);
 });

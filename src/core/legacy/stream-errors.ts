@@ -7,7 +7,7 @@ import { parseLegacyHeadline, formatLegacyHeadline } from "./row-headline.ts";
 
 type ErrorFields = Pick<StreamState, "queue" | "unanswered" | "row" | "deployedRow" | "gate" | "shownText">;
 
-/** Removes all that may come from a Secret from the errors that an earlier version stored with a stream. */
+/** Removes everything that may come from a Secret from the errors that an earlier version stored with a stream. */
 export function sanitizeLegacyErrors({ queue, unanswered, row, deployedRow, gate, shownText }: ErrorFields): ErrorFields {
   const setback = gate?.setback && { ...gate.setback, description: sanitizeLegacySentence(gate.setback.description) };
   return {

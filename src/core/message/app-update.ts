@@ -7,7 +7,7 @@ import type { PodFailureKind } from "../verdict/rollout.ts";
 import type { AppData } from "../event-schema/app-data.ts";
 import { createOpenRecord } from "../template/open-record.ts";
 
-/** The most apps that one message lists. So many apps take a third of the bytes that a queue may have. */
+/** The maximum number of apps that one message lists. This many apps use a third of a queue's size limit. */
 export const listedAppsMax = 200;
 
 /**
@@ -22,9 +22,12 @@ export const removalKinds = ["uninstalled", "unmanaged", "unreported"] as const;
 /** The fields that only a message about apps has. */
 export interface AppUpdate {
   readonly alertKey: string;
-  /** Equal for the messages that one request may carry (core/delivery/sending/joining.ts). Absent if the message goes alone. */
+  /**
+   * Equal for messages that may be joined into one request (core/delivery/sending/joining.ts). Absent if the message is sent
+   * alone.
+   */
   readonly cause?: string | undefined;
-  /** The host that Fleet's Job could not use, if no change is to blame for that; "" if the error names none. Untrusted. */
+  /** The host that Fleet's Job could not use, if no change caused that; "" if the error names no host. Untrusted. */
   readonly server?: string | undefined;
   /** The message's apps. The list is never empty. Only the first app has its labels. */
   readonly listed: readonly AppIdentity[];
@@ -33,19 +36,21 @@ export interface AppUpdate {
   readonly count: number;
   /** The commits without a pull request that changed the apps. */
   readonly pushes: readonly (CommitText & { readonly commit: string })[];
-  /** Set if the failure or the warning came later: the app's content had already run well. */
+  /** Set if the failure or warning began after the app's content had already run successfully. */
   readonly isLater?: true | undefined;
-  /** Set with an AppFailed about a further change that is not blamed, because the app had the same error before. */
+  /** Set with an AppFailed about a later change that is not blamed, because the app already had the same error. */
   readonly isStillFailing?: true | undefined;
-  /** Set if a commit has ended a failure or a warning: the changes that it reverted, such as `#2`. The list may be empty. */
+  /** Set if a commit resolved a failure or warning: the changes that it reverted, such as `#2`. The list may be empty. */
   readonly reverted?: readonly string[] | undefined;
-  /** Set if the apps run again what they ran before their problem. "version": the problem came with another version. */
+  /**
+   * Set if the apps are back on what they ran before the problem. "version" means that another version introduced the problem.
+   */
   readonly restores?: "version" | "content" | undefined;
-  /** How bad the failure is. Set if the message reports a failure, or ends a failure. */
+  /** The severity of the failure. Set if the message reports or resolves a failure. */
   readonly harm?: Severity | undefined;
-  /** Set with AppWarning, and with the AppRecovered that takes a warning back. */
+  /** Set with AppWarning, and with the AppRecovered that resolves a warning. */
   readonly podFault?: PodFailureKind | undefined;
-  /** Set in place of `podFault` if the apps only lack some of their Pods. */
+  /** Set instead of `podFault` if the only problem is that some of the apps' Pods are unavailable. */
   readonly isReduced?: true | undefined;
   /** Set with an AppRecovered whose apps are ready again, while their resources still differ from git. */
   readonly isStillEdited?: true | undefined;
@@ -57,7 +62,7 @@ export interface AppUpdate {
   readonly remark?: string | undefined;
 }
 
-/** What can be said of several apps together: they are still failing, or back on a former version, only if each is. */
+/** Merges the details of several apps. They count as still failing, or as back on a previous version, only if every app is. */
 export function mergeAppDetails(
   updates: readonly Partial<AppUpdate>[],
 ): Pick<AppUpdate, "isStillFailing" | "reverted" | "restores"> {
@@ -86,10 +91,10 @@ export function buildAppData({ alertKey = "", listed = [], listedStages, count =
   };
 }
 
-/** PagerDuty takes 255 characters, and its preset puts the installation's name before the key. */
+/** PagerDuty accepts 255 characters, and its preset prefixes the key with the installation's name. */
 const alertKeyMax = 180;
 
-/** The key by which a receiver matches a failure and its end. `name` tells the alerts of one GitRepo and target apart. */
+/** The key by which a receiver matches a failure with its resolve. `name` distinguishes the alerts of one GitRepo and target. */
 export function buildAlertKey(
   { gitRepoNamespace, gitRepoName, target }: Readonly<Record<"gitRepoNamespace" | "gitRepoName" | "target", string>>,
   name: string,

@@ -6,7 +6,7 @@ const facts = (name: string, more: Partial<BundleFacts> = {}): BundleFacts => ({
 const byName = (bundles: readonly BundleFacts[], more: Partial<TargetBundle> = {}) =>
   new Map(bundles.map((it) => [it.name, { facts: it, isOnTarget: true, isChanged: true, isApplied: true, ...more }]));
 
-test("each list has the first ten names, and its count has all", () => {
+test("each list has the first ten names, and its count includes all", () => {
   const many = (prefix: string, revision: string) =>
     Array.from({ length: 12 }, (_, index) => facts(`${prefix}${21 - index}`, { revision }));
   const baseline = { bundles: [...many("c", "1"), ...many("r", "1")], touched: many("c", "1").map((it) => it.name) };
@@ -20,14 +20,14 @@ test("each list has the first ten names, and its count has all", () => {
   ]);
 });
 
-test("a Bundle that is as it was is neither changed nor removed, whatever its clusters do", () => {
+test("an unmodified Bundle is neither changed nor removed, whatever its clusters do", () => {
   const baseline = { bundles: [facts("web")], touched: ["web"] };
   expect(computeChangesSince(baseline, byName([facts("web")])).changedCount).toBe(0);
   expect(computeChangesSince(baseline, byName([facts("web")], { isOnTarget: false })).removedCount).toBe(0);
   expect(computeChangesSince(baseline, byName([facts("web", { revision: "2" })], { isOnTarget: false })).removedCount).toBe(1);
 });
 
-test("of many source labels, the changed one is named first, and a version is one short line", () => {
+test("among many source labels the changed one is listed first, and a version is one short line", () => {
   const sourceLabels = Object.fromEntries(["a", "b", "c", "d"].map((it) => [`source.signalman.dev/${it}`, "1"]));
   const after = {
     revision: "2",

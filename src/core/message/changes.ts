@@ -14,16 +14,16 @@ import { hasOnlyChildChanges } from "../verdict/bundles/parent-bundle.ts";
 const listedBundlesMax = 10;
 export const changedImagesMax = 3;
 
-/** The target's bundles when it last ran well. `touched` names the bundles that have changed on its clusters since then. */
+/** The target's bundles when it was last healthy. `touched` names the bundles that have changed on its clusters since then. */
 export interface Baseline {
   readonly bundles: readonly BundleFacts[];
   readonly touched: readonly string[];
 }
 
 /**
- * Compares a target's bundles with its baseline. Only a commit or a changed GitRepo gives a Bundle another revision. So a cluster
- * that joins or leaves changes no bundle, and neither does a restart that has lost the clusters' ids. Nor does another
- * stage's overlay. A parent folder's bundle that has only changed along with a child is left out.
+ * Compares a target's bundles with its baseline. Only a commit or a changed GitRepo gives a Bundle a new revision. So these are
+ * not changes: a cluster that joins or leaves, a restart that loses the clusters' ids, and an edit to another stage's overlay. A
+ * parent folder's bundle that changed only because a child did is omitted.
  */
 export function computeChangesSince(
   { bundles, touched }: Baseline,
@@ -115,8 +115,8 @@ function findDifferingVersions(before?: BundleFacts, after?: BundleFacts): [read
 }
 
 /**
- * The images that have a new version. If containers use several versions of one image, each side lists only the versions that the
- * other side lacks.
+ * The images that have a new version. If containers use several versions of one image, each side lists only the versions that are
+ * not on the other side.
  */
 export function listImageChanges(before: readonly Version[], after: readonly Version[]): NonNullable<BundleChange["images"]> {
   const formatUniqueVersions = (side: readonly Version[], other: readonly Version[], name: string) => {

@@ -69,7 +69,7 @@ export function composeEventMessage(content: EventContent, now: number): Message
   };
 }
 
-/** True for the failures to get commits from the repository. */
+/** True for the events that report that Fleet is not getting commits from the repository. */
 function isRepositoryFailure(event: EventType): boolean {
   return event === "GitRepoUnreadable" || event === "GitRepoBehind";
 }

@@ -8,7 +8,7 @@ import { toOneLine } from "../text/one-line.ts";
 import { shortenError } from "./errors/error-text.ts";
 import type { CommitResult, Message, MessageGitRepo, MessageRollout } from "./message.ts";
 
-/** The content that core/reports chose for a message, before the message has a place in its stream. */
+/** The content that core/reports chose for a message, before the message has a position in its stream. */
 export interface MessageContent {
   readonly event: EventType;
   readonly epoch: number;
@@ -23,7 +23,7 @@ export interface MessageContent {
   /** See `Message.mayHaveOutcome` and `Message.isRestated`. */
   readonly mayHaveOutcome: boolean;
   readonly isRestated: boolean;
-  /** True for a GitRepoWaiting that comes before the wait is long. */
+  /** True for a GitRepoWaiting that is sent before the wait counts as long. */
   readonly isOnlySlow?: boolean;
 }
 
@@ -33,8 +33,8 @@ export const messageTextMax = 400;
 const titleMax = 100;
 
 /**
- * Builds the complete message for a rollout. Texts are cut, because the queue that stores it is bounded in
- * bytes. `id` and `sequence` are set when the message is first in its queue.
+ * Builds the complete message for a rollout. Texts are truncated, because the queue that stores it has a size limit in bytes.
+ * `id` and `sequence` are set when the message is first in its queue.
  */
 export function composeRolloutMessage(rollout: Rollout, content: MessageContent, now: number): Message {
   const isRollback = content.event === "GitRepoRolledBack";
@@ -64,7 +64,7 @@ export function toMessageCommitText({ author, firstLine }: CommitText): CommitTe
   return { author: truncate(toOneLine(author), titleMax), firstLine: truncate(toOneLine(firstLine), titleMax) };
 }
 
-/** The GitRepo as a message stores it. Most GitRepos have no labels and annotations, so empty maps are left out. */
+/** The GitRepo as a message stores it. Most GitRepos have no labels or annotations, so empty maps are omitted. */
 export function toMessageGitRepo(gitRepo: MessageGitRepo): MessageGitRepo {
   const { labels = {}, annotations = {} } = gitRepo;
   const hasSome = (texts: object) => Object.keys(texts).length > 0;

@@ -7,7 +7,7 @@ import { renderTemplate } from "../template/evaluate.ts";
 import { compileTemplate } from "../template/parse-template.ts";
 
 describe("the documented object", () => {
-  test.each(eventTypes)("%s is what its schema says, and nothing else", (event) => {
+  test.each(eventTypes)("%s matches its schema exactly", (event) => {
     const message = createSampleMessage(event);
     expect(eventDataSchema.parse(buildEventData(message))).toEqual(buildEventData(message));
     expect(templateContextSchema.parse(buildTemplateContext(message, "s"))).toEqual(buildTemplateContext(message, "s"));
@@ -41,7 +41,7 @@ describe("the documented object", () => {
 });
 
 describe("the body of format: event", () => {
-  test("has type, timestamp, stream, sequence and data, and is the same whenever it is made", () => {
+  test("has type, timestamp, stream, sequence and data, and is the same each time it is built", () => {
     const message = createSampleMessage("GitRepoReady");
     const body = serializeEvent(message, "a/b");
     expect(body).toBe(serializeEvent(message, "a/b"));
@@ -61,7 +61,7 @@ describe("a GitRepo's labels and annotations", () => {
     gitRepo: { ...gitRepo, labels: { team: "shop" }, annotations: { channel: "#shop" } },
   });
 
-  test("an annotation goes where a template names it, and into no event", () => {
+  test("an annotation is available to templates, but is not sent in any event", () => {
     const template = compileTemplate(
       "{{gitRepo.labels.team}} {{gitRepo.annotations.channel}} [{{gitRepo.labels.[example.com/none]}}]",
     );

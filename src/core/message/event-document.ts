@@ -40,8 +40,8 @@ function getClusterAlertKey({ sharedUpdate, cluster }: Message): string {
 
 /**
  * The documented object that `format: event` and a CloudEvent send as `data`. Times are ISO 8601 in UTC. Objects that do not
- * apply to the event are null. Annotations are left out, because they may hold data that is not for every receiver. An annotation
- * is sent only if a template names it.
+ * apply to the event are null. Annotations are omitted, because they may hold data that is not for every receiver. An annotation
+ * is sent only if a template uses it.
  */
 export function buildEventData(message: Message): EventData {
   const { gitRepo, rollout, installation = "" } = message;

@@ -34,7 +34,7 @@ export function toCommitResult(
   return status === "changed" ? { result: "replaced", by: formatLandingNames(state.by) } : undefined;
 }
 
-/** The status of a change that the landings or apps in `by` hold up, or else a failed Job. */
+/** The status of a change that is blocked by the landings or apps in `by`, or else by a failed Job. */
 export function buildBlockedSentence({ by, jobError, isStalled }: Pick<EntryState, "by" | "jobError" | "isStalled">): Sentence {
   const { label } = verdictTexts.heldUp;
   if (isStalled === true) return { prefix: `${label} because ${stalledText}` };
@@ -53,7 +53,7 @@ export function formatSharedWith(sharedWith: string | undefined): string {
   return sharedWith === undefined ? "" : ` (in one rollout with ${sharedWith})`;
 }
 
-/** The message's pull requests. If the message names only some apps, the pull requests of the other apps are left out. */
+/** The message's pull requests. If the message names only some apps, the pull requests of the other apps are omitted. */
 export function listOwnPullRequests({ pullRequests, apps }: Message): readonly NamedPullRequest[] {
   return pullRequests.filter((it) => apps?.landings?.includes(it.number) !== false);
 }

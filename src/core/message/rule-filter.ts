@@ -8,14 +8,14 @@ import type { Stage } from "../verdict/stage.ts";
 import { isAppEvent } from "../event-schema/event-types.ts";
 
 /**
- * Whether the rule lets the message through. `events` and `when` are one filter: no caller can tell which of them said no. `when`
- * is asked once for each stage, and one yes is enough.
+ * Evaluates whether the rule accepts the message. `events` and `when` act as one filter: callers cannot see which one rejected
+ * it. `when` is evaluated for each stage, and one match is enough.
  */
 export function evaluateRuleFilter({ events, when, installation, hasPresetEvents }: Rule, message: Message): ConditionResult {
   if (!events.has(message.event)) return { kind: "no" };
   if (when === null) return { kind: "yes" };
   const document = buildFilterData(message, installation);
-  // The filter of a preset is mostly written with apps in mind. A further event passes only if the filter needs no app to say so.
+  // A preset's filter is usually written for app events. Another event passes only if the filter matches without the app fields.
   const isNonAppEvent = hasPresetEvents === true && !isAppEvent(message.event);
   const fields = isNonAppEvent ? omitAppFields(document) : document;
   const results = getMessageStages(message).map((it) => when.evaluate({ ...fields, ...buildStageFields([it]) }));
@@ -27,7 +27,9 @@ function omitAppFields({ app: _app, apps: _apps, appCount: _appCount, ...rest }:
   return rest;
 }
 
-/** False if the rule refuses every event with these fields. In CEL, a missing field is an error only if the result needs it. */
+/**
+ * False if the rule rejects every event with these fields. In CEL, a missing field is an error only if the result depends on it.
+ */
 export function mayAcceptEvent(
   { events, when, installation = "" }: Rule,
   fields: Pick<FilterData, "type"> & Partial<FilterData>,
@@ -35,12 +37,12 @@ export function mayAcceptEvent(
   return events.has(fields.type) && when?.evaluate({ ...fields, installation }).kind !== "no";
 }
 
-/** False if the rule refuses the message, whatever its pull requests and commit text are. The git host need not be asked then. */
+/** False if the rule rejects the message regardless of its pull requests and commit text, so the git host need not be queried. */
 export function mayAcceptWithGitData(rule: Rule, message: Message): boolean {
   return rule.when === null ? rule.events.has(message.event) : listAcceptedStages(rule, message).length > 0;
 }
 
-/** The message with these stages. Those that `when` refuses are left out, unless it refuses all. */
+/** Sets the message's stages. Stages that `when` rejects are omitted, unless it rejects all of them. */
 export function setAcceptedStages(rule: Rule, original: Message, stages: readonly Stage[]): Message {
   if (stages.length === 0) return original;
   const message = { ...original, stages };
@@ -50,7 +52,7 @@ export function setAcceptedStages(rule: Rule, original: Message, stages: readonl
 
 const stageFields: ReadonlySet<string> = new Set(["stage", "stages", "production"]);
 
-/** True if the rule's `when` may tell stages apart. */
+/** True if the rule's `when` reads a field that can differ between stages. */
 export function filterReadsStage({ when }: Rule): boolean {
   return when !== null && when.fields.flatMap((it) => it.split(".")).some((it) => stageFields.has(it));
 }

@@ -51,18 +51,18 @@ const createSampleChanges = (bundle: string): RolloutChanges => ({
   removedCount: 0,
 });
 
-/** The events that follow a rollout once Fleet has applied it, and so know its changes. */
+/** The events that are sent after Fleet has applied a rollout, and so include its changes. */
 const eventsWithChanges = new Set<EventType>(["GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoDegraded"]);
 
 export const sampleApp: AppIdentity = { bundle: "shop-web", name: "web", namespace: "shop", labels: { team: "shop" } };
 
-/** Overrides for the sample. Counts that are left out keep the sample's values. */
+/** Overrides for the sample. Omitted counts keep the sample's values. */
 export interface SampleOverrides extends Partial<Omit<Message, "rollout">> {
   readonly rollout?: Partial<Omit<MessageRollout, "clusters">> & { readonly clusters?: Partial<ClusterCounts> };
 }
 
 /**
- * A sample message of an event type, for a GitRepo on 40 clusters. Used to try templates, in the documents, and by `render` if no
+ * A sample message of an event type, for a GitRepo on 40 clusters. Used to test templates, in the docs, and by `render` if no
  * GitRepo is named.
  */
 export function createSampleMessage(event: EventType, overrides: SampleOverrides = {}, app = sampleApp): Message {

@@ -10,7 +10,7 @@ export function getMessageStages({ stages = [], target, gitRepo, appUpdate }: Me
   return stages.length > 0 ? stages : [resolveStage({ target, named: (appUpdate?.listed[0] ?? getGitRepoApp(gitRepo)).stage })];
 }
 
-/** The fields that templates and CEL read of these stages. `stage` is `own` if that is among them, and else the last. */
+/** The stage fields that templates and CEL read. `stage` is `own` if that is one of the stages, otherwise the last. */
 export function buildStageFields(stages: readonly Stage[], own = ""): Pick<FilterData, "stage" | "stages" | "production"> {
   const names = stages.map((it) => it.name).filter(Boolean);
   return {
@@ -20,7 +20,7 @@ export function buildStageFields(stages: readonly Stage[], own = ""): Pick<Filte
   };
 }
 
-/** A commit that Fleet cannot apply blocks every stage, but is the fault of the app's own. */
+/** A commit that Fleet cannot apply blocks every stage, but `stage` names the stage of the app that caused it. */
 export function getMessageStageFields(message: Message): ReturnType<typeof buildStageFields> {
   const { harm, listed = [] } = message.appUpdate ?? {};
   return buildStageFields(getMessageStages(message), harm === "blocked" ? listed[0]?.stage : "");

@@ -1,6 +1,6 @@
 import type { Message } from "./message.ts";
 
-/** The name by which a receiver knows a stream: its key, after the installation's name if the message has one. */
+/** The stream's name as sent to receivers: its key, prefixed with the installation's name if the message has one. */
 export function formatStreamName({ installation = "" }: Pick<Message, "installation">, key: string): string {
   return installation === "" ? key : `${installation}/${key}`;
 }

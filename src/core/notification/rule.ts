@@ -23,14 +23,14 @@ export interface NotificationIdentity {
   readonly name: string;
 }
 
-/** A place in a Notification. */
+/** A location in a Notification. */
 export interface FieldOrigin {
   readonly notification: NotificationIdentity;
   /** As in the YAML: `spec.destinations[0].webhook.url`. */
   readonly path: readonly (string | number)[];
 }
 
-/** The conditions by which a target claims a cluster. Every field that is set must match. */
+/** The conditions under which a cluster belongs to a target. Every field that is set must match. */
 export interface ClusterMatch {
   /** `metadata.name` of the Cluster, or its display name. */
   readonly clusterName?: string | undefined;
@@ -42,19 +42,19 @@ export interface ClusterMatch {
 export interface Target extends EvaluationSettings {
   /** "" for the unnamed target. */
   readonly name: string;
-  /** null matches every cluster that no earlier target claims. */
+  /** null matches every cluster that no earlier target matches. */
   readonly match: ClusterMatch | null;
   readonly timing: Timing;
 }
 
-/** The targets of a Notification, in the order in which they claim clusters. The unnamed target always exists and is last. */
+/** The targets of a Notification, in the order in which clusters are matched. The unnamed target always exists and is last. */
 export interface TargetSet {
-  /** Equal for sets that divide and judge clusters in the same way, so that they can share one judgement. */
+  /** Equal for sets that partition and evaluate clusters in the same way, so that they can share one evaluation. */
   readonly key: string;
   readonly targets: readonly Target[];
   /**
-   * Set if no Notification wrote this set. It was made from the set `configured`: the clusters of the unnamed target go to the
-   * target of their stage, if there is one (core/state/stage-resolver.ts).
+   * Set if no Notification defines this set. It is derived from the set `configured`: the clusters of the unnamed target go to
+   * the target of their stage, if there is one (core/state/stage-resolver.ts).
    */
   readonly configured?: TargetSet;
 }
@@ -62,7 +62,10 @@ export interface TargetSet {
 /** One of the Notifications that a rule is made of. */
 export interface RuleLevel {
   readonly notification: NotificationIdentity;
-  /** What it writes for the rule's destination in the rule's target; absent if nothing. Of a ClusterNotification, only the name. */
+  /**
+   * What it configures for the rule's destination in the rule's target; absent if nothing. For a ClusterNotification, only the
+   * name.
+   */
   readonly configured?:
     | {
         readonly name: string;
@@ -79,8 +82,9 @@ export interface RuleLevel {
  */
 export interface Rule {
   /**
-   * Names the rule's streams and comments. It has the default's name, so that overrides can come and go. For a destination that
-   * an override adds, no object may have this identity: `getRuleAuthor` gives the one to show to people.
+   * Identifies the rule's streams and comments. It has the default's name, so that overrides can be added and removed. For a
+   * destination that an override adds, there may be no object with this identity: `getRuleAuthor` returns the one to show to
+   * people.
    */
   readonly notification: NotificationIdentity;
   /** Set if an override applies. The highest level comes first. */
@@ -96,7 +100,7 @@ export interface Rule {
   readonly events: ReadonlySet<EventType>;
   /** The condition that an event must meet to be sent; null if there is none. */
   readonly when: CelCondition | null;
-  /** Set for a preset: once an app's failure was sent, its end is sent too, whatever `when` says. */
+  /** Set for a preset: once an app's failure was sent, its resolve is sent too, regardless of `when`. */
   readonly alwaysResolvesAlerts?: true;
   /** Set if the events are a preset's, because the destination lists none. */
   readonly hasPresetEvents?: true;
@@ -110,20 +114,23 @@ export interface Rule {
   readonly suspended: boolean;
   /** Set if a ClusterNotification alone made the rule, and nothing in the GitRepo's namespace can change or mute it. */
   readonly isFinal?: true;
-  /** The tenant's namespace that wrote the destination, or changed what it sends. Absent for the platform's destinations. */
+  /** The tenant's namespace that defined the destination, or changed what it sends. Absent for the platform's destinations. */
   readonly owner?: string;
   /** Set if a tenant's override changed a field that is not open to it. The request is then the tenant's own. */
   readonly inheritsNoSecret?: true;
   /** Set for the history of a tenant's GitRepo that has a full grant for its repository. */
   readonly isGranted?: true;
-  /** Where the name of the rule's marks is written. Absent for a default name. */
+  /** Where the name of the rule's marks is configured. Absent for a default name. */
   readonly namedAt?: FieldOrigin;
   readonly config: DestinationConfig;
   /** For a pager: the fields that made `config` and `events`, with all levels merged. An open alert keeps them (`AlertedReceiver`). */
   readonly pager?: { readonly events?: readonly string[] | undefined; readonly webhook?: object | undefined };
   /** Set if the rule is no longer in effect, and only resolves what it has opened (core/state/previous-rule.ts). */
   readonly isPrevious?: true;
-  /** Set for a former address whose Secret another address uses now. It gets a request only with the values that it has had. */
+  /**
+   * Set for a previous address whose Secret another address uses now. It gets a request only if the Secret's values have not
+   * changed.
+   */
   readonly secretsHash?: string | undefined;
   /** The account for requests to the git host; null for Signalman's own account, and for a webhook. */
   readonly account: HostAccount | null;
@@ -151,7 +158,7 @@ export function isMutedFor(rule: Rule, gitRepo: { readonly suspended: boolean })
 }
 
 /**
- * True if the GitRepo was not there before the rule's Notification. Kubernetes stores whole seconds, so the two objects of one
+ * True if the GitRepo did not exist before the rule's Notification. Kubernetes stores whole seconds, so the two objects of one
  * `kubectl apply` usually have the same time.
  */
 export function isCreatedSince(rule: Rule, gitRepo: { readonly creationMs: number }): boolean {

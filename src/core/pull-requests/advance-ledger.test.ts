@@ -10,7 +10,7 @@ function to(commit: string, ledger: Ledger, { gained = [], lost = [] }: Partial<
   return advanceLedger(ledger, move, { locate: () => "inside", numberPrefix: "#" });
 }
 
-test("a landing that returns keeps its impact, but not the group that it was judged in", () => {
+test("a landing that returns keeps its impact, but not the group that it was evaluated in", () => {
   const judged = mapEntries(to("b", emptyLedger, { gained: [push] }), (it) => ({
     ...it,
     impact: "none",

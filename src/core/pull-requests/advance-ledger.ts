@@ -31,11 +31,11 @@ export interface LedgerMove extends LandingsDelta {
 
 export interface LedgerMoveContext {
   readonly locate: FileLocator;
-  /** The host's character before a pull request's number. */
+  /** The character that the host puts before a pull request's number. */
   readonly numberPrefix: string;
 }
 
-/** Brings the ledger to another commit. New landings get an open entry, and the other entries keep their states. */
+/** Moves the ledger to another commit. New landings get an open entry, and the other entries keep their states. */
 export function advanceLedger(ledger: Ledger, move: LedgerMove, context: LedgerMoveContext): Ledger {
   const { to, gained, isExact } = move;
   const editor = new LedgerEditor(ledger, to, context);
@@ -62,7 +62,7 @@ interface CarrierDiff {
   readonly before: ReadonlyMap<string, Entry>;
 }
 
-/** The entries during one move. */
+/** A mutable copy of the entries during one move. */
 class LedgerEditor {
   /** By `getEntryId`, oldest first. */
   readonly entries: Map<string, Entry>;
@@ -94,8 +94,8 @@ class LedgerEditor {
         });
     }
     this.#applyDiffs({ lost, between, gained: [] }, name);
-    // A landing that removed a line looks "whole" again if the landing that added the line has left too. So every entry that has
-    // left is set to "undone". Only an arriving landing can restore it.
+    // A landing that removed a line looks "whole" again if the landing that added the line is rolled back too. So every entry
+    // that is no longer in Fleet's commit is set to "undone". Only an arriving landing can restore it.
     for (const it of this.entries.values()) if (it.lastPresentIn === this.#from.commit) this.#put({ ...it, content: "undone" });
   }
 
@@ -110,7 +110,10 @@ class LedgerEditor {
     for (const entry of this.entries.values()) this.#put({ ...entry, ...markTraceUnknown(entry, "diffUnavailable") });
   }
 
-  /** Makes the landing of `commit` whole. Its own commit has all its lines, even if the diffs on the way back left a doubt. */
+  /**
+   * Sets the landing of `commit` to "whole". Its own commit has all its lines, even if the diffs of the rollback were
+   * inconclusive.
+   */
   markIntact(commit: string): void {
     for (const it of this.entries.values())
       if (it.commit === commit && it.content === "unknown" && isEntryOpen(it.state) && it.carrier === undefined)
@@ -137,17 +140,17 @@ class LedgerEditor {
       });
   }
 
-  /** A carried change was made on another branch. So it counts only as far as its lines are in the carrier's diff. */
+  /** A carried change was made on another branch, so it counts only as far as its lines are in the carrier's diff. */
   #checkCarried(carried: Landing, { diff, rest, before }: CarrierDiff): void {
     const id = getEntryId(getIdentity(carried));
     const [entry, previous] = [this.entries.get(id), before.get(id)];
     if (entry === undefined || entry.state.status === "deployed") return;
     const lines = listTracedLines(entry);
     const isExplained = lines.every(({ key }) => !rest.lines.has(key));
-    // A carried push has its carrier's name, so only the lines show that it has undone the entry, and the carrier has not.
+    // A carried push has its carrier's name, so only the lines show that the push undid the entry, and not the carrier itself.
     if (isExplained && entry.content === "undone") return;
     const isMissing = entry.content === "whole" && lines.some(({ key, delta }) => delta > 0 && !diff.lines.has(key));
-    // After a squashed promotion, the next merge leaves out the revert of a promoted change. Such a revert is not deployed.
+    // After a squashed promotion, the next merge omits the revert of a promoted change. Such a revert is not deployed.
     const isOmittedRevert = lines.every(({ key }) => !diff.lines.has(key)) && this.#revertsIntactEntry(entry, before);
     if (!isMissing && !isOmittedRevert && isExplained) return;
     if (isOmittedRevert || lines.some(({ key }) => diff.lines.has(key)))
@@ -156,19 +159,19 @@ class LedgerEditor {
     else this.#put(previous);
   }
 
-  /** True if `entry` takes back a line of one of the `older` entries, although that older entry is still whole. */
+  /** True if `entry` reverts a line of one of the `older` entries, although that older entry is still "whole". */
   #revertsIntactEntry(entry: Entry, older: CarrierDiff["before"]): boolean {
     const delta = new Map(listTracedLines(entry).map((it) => [it.key, it.delta]));
     const whole = [...this.entries].filter(([id, it]) => older.has(id) && it.content === "whole");
-    // If another carried landing has undone `entry`, its lines are rightly missing from the carrier's diff.
+    // If another carried landing has undone `entry`, its lines are expected to be missing from the carrier's diff.
     const isEffective =
       entry.content === "whole" || entry.changedBy === (entry.carrier?.isCopy ? undefined : entry.carrier?.name);
     return isEffective && whole.some(([, it]) => listTracedLines(it).some((line) => line.delta * (delta.get(line.key) ?? 0) < 0));
   }
 
   /**
-   * Adds the landing's entry. A landing that returns keeps its former state until it is judged again. A new landing that restores
-   * the lines of a failed change gets `hasFailed` too.
+   * A landing that returns keeps its previous state until it is evaluated again. A new landing that restores the lines of a
+   * failed change gets `hasFailed` too.
    */
   #addEntry(landing: Landing, { carrier, restoresFailure }: { carrier: string | undefined; restoresFailure: boolean }): void {
     const entry = this.#createEntry(landing, { isCarried: carrier !== undefined });
@@ -182,10 +185,10 @@ class LedgerEditor {
     };
     const existing = this.entries.get(getEntryId(fresh));
     this.entries.delete(getEntryId(fresh));
-    // An earlier release has stored only the number of a pull request.
+    // Data from an earlier release has only the number of a pull request.
     if (existing === undefined || existing.commit === "") return this.#put(fresh);
     const { impact, firstSuccess, state, version, isFilteredOut, details } = existing;
-    // A reverted landing that returns with its revert is not judged again, so nothing would restore its details.
+    // A reverted landing that returns with its revert is not evaluated again, so nothing else would restore its details.
     this.#put({ ...fresh, impact, firstSuccess, state, version, isFilteredOut, ...(state.status === "reverted" && { details }) });
   }
 
@@ -199,7 +202,7 @@ class LedgerEditor {
     );
   }
 
-  /** Counts the landing's diff into the trace of every entry. Returns the entries that are whole again. */
+  /** Applies the landing's diff to the trace of every entry. Returns the entries that are "whole" again. */
   #applyDiff(landing: Landing, change: Omit<LaterChange, "mayAffectGitRepo" | "ownTrace">): readonly Entry[] {
     const ownTrace = traceLanding(landing, this.#context.locate);
     const later = { ...change, ownTrace, mayAffectGitRepo: mayAffectGitRepo(ownTrace.location) };
@@ -214,7 +217,7 @@ class LedgerEditor {
       const isUnmatched = isRestored && !hasBeenDeployed && entry.pendingMatch === undefined && !entry.bundles?.length;
       const files = landing.files?.filter((it) => isUnmatched && isFileTraced(entry, it.path)) ?? null;
       const rematch = isUnmatched && { pendingMatch: this.#createPendingMatch(files), bundles: undefined, places: undefined };
-      // A change has not left if the new commits bring the same lines, as after a force-push.
+      // A change is still present if the new commits bring the same lines, as after a force-push.
       const isPresentAgain = change.direction === 1 && trace.content === "whole" && entry.state.status !== "rolledBack";
       this.#put({
         ...entry,
@@ -264,7 +267,7 @@ class LedgerEditor {
   }
 }
 
-/** The trace and the place of a landing. If the landing has files in the GitRepo's folders, only those files are traced. */
+/** The trace and the location of a landing. If the landing has files in the GitRepo's folders, only those files are traced. */
 export function traceLanding(
   landing: Landing,
   locate: FileLocator,
@@ -276,8 +279,8 @@ export function traceLanding(
 }
 
 /**
- * Leaves out the files of other apps, if the landing has files in the GitRepo's folders. They decide nothing then, and one push
- * can have a file for each of hundreds of GitRepos.
+ * Drops the files of other apps, if the landing has files in the GitRepo's folders. They are irrelevant then, and one push can
+ * have a file for each of hundreds of GitRepos.
  */
 function dropUnrelatedFiles(landing: Landing, locate: FileLocator): Landing {
   const files = landing.files?.filter((it) => mayAffectGitRepo(locate(it))) ?? [];

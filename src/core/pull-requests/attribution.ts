@@ -9,13 +9,13 @@ import { toClusterSelection, selectChangedClusters, listTouchedClusters } from "
 import { getClusterFacts } from "../verdict/bundles/parts.ts";
 import { type ClusterSelection, getClusterStageName } from "../verdict/stage.ts";
 
-// Decides which landings have changed one bundle. If the files of some landings explain the change, the others do not count.
+// Attributes the change of one bundle to landings. If the files of some landings explain the change, the others are excluded.
 
-/** A landing that came with the change, and where its files lie for this bundle. */
+/** A landing that arrived together with the change, and the location of its files relative to this bundle. */
 export interface AttributionCandidate {
   readonly entry: Entry;
   readonly location: FileLocation;
-  /** True if one of the landing's files lies in a bundle that has bundles below it. Such a nested bundle can have any name. */
+  /** True if one of the landing's files is in a bundle that has nested bundles. A nested bundle can have any name. */
   readonly isInParent: boolean;
 }
 
@@ -28,16 +28,16 @@ export interface ChangedBundle {
   readonly stages: StageNames;
 }
 
-/** certain: the landing's own files explain the change · possible: another landing alone may have caused the change. */
+/** certain: the landing's own files explain the change. possible: another landing alone may have caused the change. */
 export type Attribution = ReadonlyMap<Entry, "certain" | "possible">;
 
 export interface ClusterAttribution {
   readonly attribution: Attribution;
-  /** Where one of the authors has changed the bundle; undefined if that may be on all its clusters. */
+  /** The clusters on which an attributed landing changed the bundle; undefined if that may be all of them. */
   readonly getChangedClusters: (entry: Entry) => ClusterSelection | undefined;
 }
 
-/** Finds the authors for each part that the change has touched, because landings for two places can come in one rollout. */
+/** Attributes each changed part of the bundle separately, because one rollout can bring landings for different clusters. */
 export function attributeBundleChange(changed: ChangedBundle, candidates: readonly AttributionCandidate[]): ClusterAttribution {
   const { bundle, before } = changed;
   const touched = bundle === undefined || candidates.length < 2 ? [] : listTouchedClusters(before, bundle);
@@ -58,7 +58,7 @@ export function attributeBundleChange(changed: ChangedBundle, candidates: readon
     };
     return { clusters, found: attributeByFiles({ ...changed, ...sides, stages }, candidates) };
   });
-  // An author is certain only if it is so in each of its places.
+  // A landing is "certain" only if it is so in each of its parts, so "possible" is sorted last and wins in the map.
   const all = perPart
     .flatMap((it) => [...it.found])
     .sort(([, one], [, other]) => Number(one === "possible") - Number(other === "possible"));
@@ -72,7 +72,10 @@ export function attributeBundleChange(changed: ChangedBundle, candidates: readon
   };
 }
 
-/** If the bundle's clusters all give one stage, files count for that stage. A GitRepo of one cluster has no parts to show it. */
+/**
+ * If all clusters of the bundle have one stage, files are matched against that stage. A single-cluster GitRepo has no parts that
+ * would show it.
+ */
 function applySingleStage(changed: ChangedBundle): ChangedBundle {
   const { bundle, before } = changed;
   const [own, ...others] = new Set([before, bundle?.facts].flatMap((it) => it?.stages ?? []));
@@ -92,7 +95,7 @@ function attributeByFiles(changed: ChangedBundle, candidates: readonly Attributi
 }
 
 /**
- * True if the landing only came at the same time as the bundle's change. `explainedCommits` has Fleet's commits that brought
+ * True if the landing only arrived at the same time as the bundle's change. `explainedCommits` are Fleet's commits that changed
  * files in the bundle's own folder.
  */
 function isUnrelated(
@@ -100,7 +103,7 @@ function isUnrelated(
   explainedCommits: ReadonlySet<string>,
   { bundle }: ChangedBundle,
 ): boolean {
-  // Any commit brings back a Bundle that was deleted by hand. So a new Bundle shows nothing about the files of other GitRepos.
+  // Any commit recreates a manually deleted Bundle, so a new Bundle proves nothing about the files of other GitRepos.
   if (!mayAffectGitRepo(entry.location) && bundle?.record.generation === 1) return true;
   if (entry.location !== "inside")
     return explainedCommits.has(entry.introducedBy) && entry.pendingMatch?.folders.includes(anyFolder) !== true;
@@ -116,7 +119,7 @@ function isNewlyUnhealthy(bundle: TargetBundle | undefined): boolean {
   );
 }
 
-/** Finds the authors among the landings with files in the bundle's folder. Some of these landings may be for other stages. */
+/** Attributes the change among the landings with files in the bundle's folder. Some of them may be for other stages. */
 function attributeWithinFolder(entries: readonly Entry[], changed: ChangedBundle): Attribution {
   const { gitRepo, name: bundle, stages } = changed;
   if (entries.length < 2 || !differsByTarget(changed)) return new Map(entries.map((it) => [it, "certain"]));
@@ -136,7 +139,7 @@ function getBundleDifference({ bundle, before }: ChangedBundle): BundleDifferenc
 /** True if a file of the bundle may be meant for other clusters only. */
 function differsByTarget(changed: ChangedBundle): boolean {
   const { digests, gitValues } = changed.bundle?.record ?? {};
-  // If Helm values come from both a Secret and git, the Bundle's record does not say whether all targets have the same values.
+  // If Helm values come from both a Secret and git, the Bundle's record does not show whether all targets have the same values.
   const hasOtherOptions = gitValues === undefined && getBundleDifference(changed) === "options";
   return digests !== undefined || gitValues === "byTarget" || hasOtherOptions;
 }

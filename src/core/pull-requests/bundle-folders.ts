@@ -11,11 +11,11 @@ import {
 } from "./folders.ts";
 import type { Entry } from "./entry.ts";
 
-// A Bundle is named after its folder. So a landing's files show which bundles it is about, without any help from Fleet.
+// A Bundle is named after its folder, so a landing's files show which bundles it affects, without any data from Fleet.
 
-/** The bundles whose folders contain an entry's files. They name the entry's apps until Fleet has written the Bundles. */
+/** The bundles whose folders contain an entry's files. They identify the entry's apps until Fleet has written the Bundles. */
 export function findBundlesContainingFiles(entry: Entry, { gitRepo, targetBundles }: Rollout): readonly string[] | undefined {
-  // A failed Job has made no Bundle of a new folder.
+  // A failed Job has not created the Bundle of a new folder.
   const uncreated =
     entry.state.jobError === undefined ? [] : listFleetYamlFolders(entry).map((it) => computeBundleName(gitRepo.name, it));
   return locateEntryFiles(entry, {
@@ -30,7 +30,7 @@ export function listFleetYamlFolders({ pendingMatch }: Entry): readonly string[]
   return files.filter(isFleetYaml).map(getParentFolder);
 }
 
-/** Returns a test of whether the entries may have changed a bundle's fleet.yaml. A fleet.yaml can give its bundle any name. */
+/** Returns a predicate: may the entries have changed this bundle's fleet.yaml? A fleet.yaml can give its bundle any name. */
 export function createFleetYamlTest(entries: readonly Entry[], { gitRepo, names }: BundleIndex): (bundle: string) => boolean {
   const configured = new Set(entries.flatMap(listFleetYamlFolders).map((it) => computeBundleName(gitRepo, it)));
   const mayBeAny = entries.some((it) => it.pendingMatch?.files === undefined) || [...configured].some((it) => !names.has(it));
@@ -53,7 +53,7 @@ export function listFilesInBundle(
 interface BundleIndex {
   readonly gitRepo: string;
   readonly names: ReadonlySet<string>;
-  /** By a bundle's name: the folders in the landings' paths from which Fleet would make that name. */
+  /** By bundle name: the folders in the landings' paths from which Fleet would derive that name. */
   readonly foldersByName?: ReadonlyMap<string, readonly string[]>;
 }
 
@@ -63,12 +63,12 @@ export function listEnclosingFolders(folder: string): readonly string[] {
 }
 
 /**
- * Says where an entry's files lie for each bundle. `isOutside`: some file lies outside all bundles. `containing`: the bundles
- * that contain the entry's files; undefined if there are none, or if `isOutside`.
+ * Locates an entry's files relative to each bundle. `isOutside`: some file is outside all bundles. `containing`: the bundles that
+ * contain the entry's files; undefined if there are none, or if `isOutside`.
  */
 export function locateEntryFiles({ pendingMatch, location }: Entry, { gitRepo, names, foldersByName }: BundleIndex) {
   const folders = pendingMatch?.folders ?? [];
-  // A bundle also has the files of the bundles below it.
+  // A bundle also includes the files of its nested bundles.
   const findEnclosingBundles = (folder: string) =>
     listEnclosingFolders(folder)
       .map((it) => ({ folder: it, name: computeBundleName(gitRepo, it) }))

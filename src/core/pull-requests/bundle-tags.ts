@@ -16,8 +16,8 @@ import {
 } from "./value-tags.ts";
 import type { BundlePart, Stage, StagedCluster } from "../verdict/stage.ts";
 
-// A diff does not show which clusters its line is for. Fleet's ids do: a tag counts for some clusters of a bundle if their options
-// all changed, and nothing but that tag can be the reason, or its file is named after their stage.
+// A diff does not show which clusters a line applies to, but Fleet's ids do. A tag is attributed to some clusters of a bundle if
+// all their options changed, and either only that tag can be the reason, or its file is named after their stage.
 
 interface Target {
   readonly gitRepo: { readonly name: string; readonly app?: { readonly stage?: string | undefined } | undefined };
@@ -34,7 +34,7 @@ export function recordDeployedTags(tags: ValueTags | undefined, target: Target):
   return isSameValue(ran, tags?.ran) ? tags : { before: ran, edits: noValueEdits, ...tags, ran };
 }
 
-/** The tags of the ledger's commit, for each bundle that has values from git. Fleet's objects must show all of that commit. */
+/** The tags of the ledger's commit, for each bundle that has values from git. Fleet's objects must fully reflect that commit. */
 export function computeBundleTags(
   stored: ValueTags | undefined,
   { gitRepo, target, targetBundles }: Target,
@@ -57,7 +57,6 @@ function findSharedTags(parts: readonly TaggedOptions[]): readonly Version[] {
   return parts[0]?.tags.filter((tag) => parts.every(({ tags }) => tags.some((it) => isSameVersion(it, tag)))) ?? [];
 }
 
-/** The tags as one of the bundles' clusters has them. */
 export function filterTagsByCluster({ before, edits, ran }: ValueTags, cluster: StagedCluster): ValueTags {
   const narrow = (it: BundleTags) => selectClusterTags(it, cluster);
   return { before: before.map(narrow), edits, ran: ran?.map(narrow) };
@@ -69,7 +68,6 @@ function selectClusterTags({ parts, ...whole }: BundleTags, cluster: StagedClust
   return { name: whole.name, optionIds, tags };
 }
 
-/** The tags as the clusters of one stage have them. */
 export function filterTagsByStage({ before, edits, ran }: ValueTags, stage: Stage): ValueTags {
   const narrow = (all: BundleTags): BundleTags => {
     const parts = all.parts?.filter((it) => it.stage === stage.name) ?? [];
@@ -87,10 +85,10 @@ export function filterTagsByStage({ before, edits, ran }: ValueTags, stage: Stag
 interface TagContext {
   readonly bundle: BundleWithValues;
   readonly previous: BundleTags | undefined;
-  /** undefined if `previous` is of the ledger's commit already. */
+  /** undefined if `previous` already belongs to the ledger's commit. */
   readonly edits: ValueEdits | undefined;
   readonly gitRepo: string;
-  /** The stage of the parts whose clusters give none. */
+  /** The default for parts whose clusters have no stage. */
   readonly stage: string | undefined;
 }
 
@@ -107,7 +105,7 @@ function computePartTags(part: PartWithOptions, context: TagContext): readonly V
   const { parts } = bundle.values ?? {};
   const clusters = (bundle.clusters?.() ?? []).filter((it) => parts === undefined || findClusterPart(parts, it) === part);
   const previousParts = [...new Set(clusters.map((it) => findClusterPart(previous.parts, it)))];
-  // Clusters that were apart, and have the same options now, have the same tags too.
+  // Clusters that were in different parts are known to have the same tags if they have the same options now.
   if (previousParts.length > 1 && part.optionIds.length > 1) return [];
   return previousParts.map((it) => applyTagEdits(it, part, { ...context, edits })).find((it) => it.length > 0) ?? [];
 }

@@ -5,7 +5,8 @@ import { getEntryBundles, isEntryOpen } from "./ledger.ts";
 import { markTraceUnknown } from "./trace.ts";
 import type { UnconfirmedReason } from "./unconfirmed.ts";
 
-// A change of only some clusters is judged on those. An app that is ill in production does not fail a change of dev's values.
+// A change of only some clusters is evaluated on those. An app that is unhealthy in production does not fail a change of dev's
+// values.
 
 /** The clusters on which the entry has changed a bundle. */
 export function listChangedClusters({ places }: Pick<Entry, "places">, bundle: TargetBundle): readonly BundleOnCluster[] {
@@ -19,14 +20,17 @@ export function areChangedClustersHealthy(entry: Entry, bundle: TargetBundle | u
   return listChangedClusters(entry, bundle).every((it) => it.symptom === undefined && it.status !== "failed");
 }
 
-/** Since when the entry's change runs on all the clusters that it has changed in a bundle; Infinity if not, or if those are all. */
+/**
+ * Since when the change runs on all the clusters that it changed in a bundle. Infinity if it does not, or if it changed all
+ * clusters.
+ */
 export function getEntryHealthySinceMs(entry: Entry, bundle: TargetBundle | undefined): number {
   if (bundle?.isKnown !== true || entry.places?.[bundle.facts.name] === undefined) return Infinity;
   const changed = listChangedClusters(entry, bundle);
   return changed.length === 0 ? Infinity : changed.reduce((ms, it) => Math.max(ms, it.okMs), -Infinity);
 }
 
-/** The times at which the settle time of a change on its own clusters ends. */
+/** When the settle time ends for each open change of only some clusters. */
 export function listEntrySettleTimesMs(
   entries: readonly Entry[],
   { byName }: TargetBundles,
@@ -39,8 +43,8 @@ export function listEntrySettleTimesMs(
 }
 
 /**
- * True if an open change has lost all its clusters for a bundle, as through their labels. It has not been seen to run. A Bundle
- * that was deleted by hand goes with its last cluster, although git still has the whole change.
+ * True if an open change has lost all clusters of one bundle, as after a label change, before it was seen running. A manually
+ * deleted Bundle disappears with its last cluster, although git still has the whole change.
  */
 export function hasLostClusters(entry: Entry, { byName }: TargetBundles): boolean {
   const isLost = (bundle: TargetBundle | undefined) =>
@@ -52,8 +56,8 @@ export function hasLostClusters(entry: Entry, { byName }: TargetBundles): boolea
 }
 
 /**
- * The same for a change of only some clusters, even if nobody has watched them go. The bundle was in the change's places when it
- * was last `seen`, and no commit has touched it since.
+ * Like `hasLostClusters` for a change of only some clusters, even if their removal was not observed. The bundle was in the
+ * change's stages when it was last `seen`, and no commit has changed it since.
  */
 export function hasLostChangedClusters(entry: Entry, { byName }: TargetBundles, seen: ReadonlyMap<string, BundleFacts>): boolean {
   if (!isEntryOpen(entry.state) || entry.content !== "whole") return false;
@@ -64,7 +68,7 @@ export function hasLostChangedClusters(entry: Entry, { byName }: TargetBundles, 
   });
 }
 
-/** A change without its clusters cannot be confirmed. A failure that has gone with them is no recovery. */
+/** A change without its clusters cannot be confirmed. A failure that disappeared with them has not recovered. */
 export function markEntryLost(entry: Entry, reason: UnconfirmedReason = "clustersGone"): Entry {
   return {
     ...entry,

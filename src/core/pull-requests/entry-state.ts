@@ -2,16 +2,16 @@ import type { PodFailureKind, Remedy } from "../verdict/rollout.ts";
 import type { UnconfirmedReason } from "./unconfirmed.ts";
 
 /**
- * The states of a ledger's entry. Each says what became of one change on one target.
+ * The statuses of a ledger entry. Each describes what happened to one change on one target.
  * - open: the change has no outcome yet.
  * - unchanged: the change did not affect this target.
  * - failed: the change is blamed for a failing rollout.
- * - heldUp: the rollout fails for an older cause, or Fleet's Job fails through no fault of this change.
- * - deployed: the target ran healthy with all lines of the change. That is a past fact, which later edits do not revise.
+ * - heldUp: the change is blocked. The rollout fails for an older cause, or Fleet's Job fails for an unrelated one.
+ * - deployed: the target ran healthy with all lines of the change. Later edits do not revise this status.
  * - changed: the target ran healthy with only some of the lines, or with newer values. All may have run before a rollback.
- * - unconfirmed: there is no evidence that the change runs. `reason` says why.
- * - reverted: a later landing is the inverse of the change, or the change failed and none of its lines is left.
- * - rolledBack: Fleet has moved to a commit that lacks the change.
+ * - unconfirmed: there is no evidence that the change runs. `reason` explains why.
+ * - reverted: a later landing is the inverse of the change, or the change failed and none of its lines remains.
+ * - rolledBack: Fleet has moved to a commit that does not contain the change.
  */
 export const entryStatuses = [
   "open",
@@ -25,12 +25,12 @@ export const entryStatuses = [
   "rolledBack",
 ] as const;
 
-/** An entry's state, with all that a report about the state needs. */
+/** An entry's status, with all the data that is needed to report it. */
 export interface EntryState extends TargetSnapshot {
   readonly status: (typeof entryStatuses)[number];
   /**
-   * The landings that reverted this change, edited it, hold it up, or fixed its failure: "#14", or a short SHA. If a failed Job
-   * blames no change, the apps that Fleet cannot read.
+   * The landings that reverted this change, edited it, block it, or fixed its failure: "#14", or a short SHA. If no change is
+   * blamed for a failed Job: the apps that Fleet cannot read.
    */
   readonly by?: readonly string[] | undefined;
   /** The other landings that the change, or the failure, may belong to. */
@@ -39,21 +39,21 @@ export interface EntryState extends TargetSnapshot {
   readonly hasFailed?: true | undefined;
   /** Only with "failed" and "heldUp": the error of Fleet's Job, for as long as it blocks the change. One line, untrusted. */
   readonly jobError?: string | undefined;
-  /** Set with "heldUp" while Fleet's controller does not pass the change on. */
+  /** Set with "heldUp" while Fleet's controller does not process the change. */
   readonly isStalled?: true | undefined;
-  /** Only with "open", in a comment or a status by app: what the change waits for. Set once that is due to be reported. */
+  /** Only with "open", in a comment or a per-app status: what the change waits for. Set once that is due to be reported. */
   readonly wait?: EntryWait | undefined;
   /** Set from a rollback or a failure until the entry's next outcome, if the change was deployed before that. */
   readonly wasDeployed?: true | undefined;
-  /** Only with "changed": set if none of the lines that the change added is left. */
+  /** Only with "changed": set if none of the lines that the change added remains. */
   readonly isSuperseded?: true | undefined;
-  /** The landing that edited the change's lines after they ran. A status's ledger sets this only after a rollback. */
+  /** The landing that edited the change's lines after they ran. The ledger of a commit status sets this only after a rollback. */
   readonly changedSince?: string | undefined;
-  /** Only in a comment: other apps that were failing when the change ran. An earlier release has stored the names of Bundles. */
+  /** Only in a comment: other apps that were failing when the change ran. Data from an earlier release has Bundle names. */
   readonly otherFailingApps?: { readonly count: number; readonly names: readonly string[] } | undefined;
   /** Only in a comment, for a GitRepo of several bundles: the failure of the entry's own bundle. */
   readonly failure?: EntryFailure | undefined;
-  /** Only in a comment, with "deployed": set while a bundle of the entry is in a crash loop that is no failure yet. */
+  /** Only in a comment, with "deployed": set while one of the entry's bundles is in a crash loop that is not yet a failure. */
   readonly crash?: { readonly bundle: string; readonly fault: PodFailureKind; readonly text: string } | undefined;
   /** Only with "unconfirmed". Absent in data from an earlier release. */
   readonly reason?: UnconfirmedReason | undefined;
@@ -90,13 +90,13 @@ export interface TargetSnapshot {
   readonly ms: number;
   readonly ready: number;
   readonly total: number;
-  /** The clusters that a success left out. The names are sorted, and may be fewer than `count`. */
+  /** The offline clusters that a success excluded. The names are sorted, and may be fewer than `count`. */
   readonly offline?: { readonly count: number; readonly names: readonly string[] } | undefined;
 }
 
 export interface RollbackInfo {
-  /** The last commit that had the entry. */
+  /** The last commit that contained the entry. */
   readonly from: string;
-  /** rewrite: a force-push, or a moved tag · switch: another branch or pin. */
+  /** rewrite: a force-push, or a moved tag. switch: another branch or pin. */
   readonly how: "rollback" | "rewrite" | "switch";
 }

@@ -7,12 +7,12 @@ import { anyFolder, isUndeployedFolder } from "./folders.ts";
 import { type Ledger, isEntryAbsent } from "./ledger.ts";
 import { type StageNames, isForAllStages, inferStageOfFiles } from "./stage-files.ts";
 
-// Only a bundle with evidence of a change can give that change a success. The usual evidence is the difference between the bundle
-// before and after (match-bundles.ts). These are the two situations in which there is no such difference to look at.
+// A change can succeed only through a bundle that shows evidence of it. The usual evidence is the difference between the bundle
+// before and after (match-bundles.ts). This file covers the two situations in which that difference is not available.
 
 /**
- * After a time without clusters every bundle is new on the target, so only an entry's files link it to a bundle. Returns the
- * `bundles` that they link it to; undefined if the usual comparison applies.
+ * After a period without clusters, every bundle is new on the target, so only an entry's files link it to a bundle. Returns those
+ * of `bundles` that they link it to; undefined if the usual comparison applies.
  */
 export function findBundlesByFiles(
   entry: Entry,
@@ -25,7 +25,7 @@ export function findBundlesByFiles(
     return undefined;
   if (folders.every(isUndeployedFolder)) return undefined;
   const folderBundles = new Set(folders.flatMap(listEnclosingFolders).map((it) => computeBundleName(gitRepo, it)));
-  // A bundle with its own `name:` does not show its folder, so it could be any other app's.
+  // The name of a bundle with its own `name:` does not reveal its folder, so the bundle could belong to any other app.
   return bundles.filter((it) => folderBundles.has(it));
 }
 

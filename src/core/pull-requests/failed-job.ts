@@ -17,7 +17,7 @@ export interface FailedJob {
   readonly getAppName: (bundle: string) => string;
 }
 
-/** Fails the entries that are blamed for the Job. Every other change that the Job has not applied is held up. */
+/** Marks the entries that are blamed for the Job as failed. Every other change that the Job has not applied is blocked. */
 export function applyJobFailure(ledger: Ledger, job: FailedJob, numberPrefix: string): Ledger {
   const { rollout, failure, error: jobError } = job;
   const { commit, ms, ready, total, offline } = failure;
@@ -44,7 +44,7 @@ export function applyJobFailure(ledger: Ledger, job: FailedJob, numberPrefix: st
   });
 }
 
-/** The other apps that Fleet cannot read; undefined if there are none. The names are plain, because no text escapes `by`. */
+/** undefined if there are none. The names are reduced to plain text, because no output escapes `by`. */
 function listOtherUnreadableApps(entry: Entry, { rollout, getAppName }: FailedJob): readonly string[] | undefined {
   const own = new Set(listEntryFoldersInJobError(entry, rollout).map((it) => computeBundleName(rollout.gitRepo.name, it)));
   const names = listBundlesInJobError(rollout).flatMap((it) => (own.has(it) ? [] : toSlug(getAppName(it))));
@@ -56,8 +56,8 @@ function isUnapplied(entry: Entry): boolean {
 }
 
 /**
- * Removes the Job's error from each entry whose Bundles Fleet has written by now. An entry that was held up is open again, and is
- * blamed if its Bundles fail with this commit.
+ * Removes the Job's error from each entry whose Bundles Fleet has written by now. A blocked entry is reopened, and is blamed if
+ * its Bundles fail with this commit.
  */
 export function clearJobFailure(ledger: Ledger, snapshot: TargetSnapshot, rollout: Rollout): Ledger {
   return mapEntries(ledger, (entry) => {
@@ -69,7 +69,9 @@ export function clearJobFailure(ledger: Ledger, snapshot: TargetSnapshot, rollou
   });
 }
 
-/** Holds up the changes that wait for Fleet's controller. They are open again once it works, and then answer for themselves. */
+/**
+ * Blocks the changes that wait for Fleet's controller. They are reopened once it works again, and then get their own outcomes.
+ */
 export function applyControllerStall(ledger: Ledger, snapshot: TargetSnapshot, { failure, targetBundles }: Rollout): Ledger {
   const isStallOver = targetBundles?.isWritten === true && !targetBundles.awaitsController;
   return mapEntries(ledger, (entry) => {

@@ -20,7 +20,9 @@ import { parseFailureMessage } from "../released/cause.ts";
 import { noCauseCommit } from "../verdict/empty-values.ts";
 import { unhealthyAfterSuccessMs } from "./outages.ts";
 
-/** True if a deployed entry may be blamed for trouble that begins now: its success is recent, and no outage excuses it. */
+/**
+ * True if a deployed entry may be blamed for a problem that begins now: its success is recent, and no wider outage explains it.
+ */
 export function canBlameAfterSuccess({ state, firstSuccess, outage }: Entry, now: number): boolean {
   return (
     state.status === "deployed" &&
@@ -30,17 +32,18 @@ export function canBlameAfterSuccess({ state, firstSuccess, outage }: Entry, now
   );
 }
 
+/** A failure of a rollout or of one bundle, with the data that decides which entries are blamed for it. */
 export interface FailureSnapshot extends TargetSnapshot {
-  /** Set if Fleet's commit did not cause the trouble: the time at which the trouble began. */
+  /** Set if Fleet's commit did not cause the failure: the time at which the failure began. */
   readonly preexistingSinceMs: number | undefined;
-  /** The commit that had last changed what fails, if Fleet's objects show it. */
+  /** The commit that last changed the failing resources, if Fleet's objects show it. */
   readonly causeCommit: string | undefined;
   /** True if the commit has also changed the bundles that fail, so that its own change may be broken too. */
   readonly hasOpenChange: boolean;
-  /** If set, the trouble concerns only the changes that came with these commits. */
+  /** If set, the failure affects only the changes that these commits introduced. */
   readonly onlyCommits: ReadonlySet<string> | undefined;
   readonly failedNames: readonly string[];
-  /** Returns true for an entry that has changed only bundles or clusters which do not have the trouble. */
+  /** Returns true for an entry that has changed only bundles or clusters which do not have the failure. */
   readonly isUnaffected?: ((entry: Entry) => boolean) | undefined;
   /** Set if this is the failure of one bundle among several. `isChanged`: its ids have changed with the commit. */
   readonly bundle?: { readonly name: string; readonly isChanged: boolean; readonly failure?: EntryFailure | undefined };
@@ -55,7 +58,7 @@ export function markCulpritsFailed(ledger: Ledger, snapshots: readonly FailureSn
       const { state, firstSuccess } = entry;
       if (!culprits.includes(entry)) return entry;
       const failure = bundle?.failure && { ...bundle.failure, isDrift: firstSuccess && bundle.failure.isDrift };
-      // A failure that spreads or gets another cause gets no new version. It is sent with the next update of the rollout's text.
+      // A failure that spreads or changes its cause gets no new version. It is sent with the next update of the rollout's text.
       const hasSpread = failure !== undefined && failure.failed > (state.failure?.failed ?? Infinity);
       if (state.status === "failed")
         return hasSpread || hasOtherCause(entry, before, snapshot)
@@ -73,7 +76,7 @@ export function markCulpritsFailed(ledger: Ledger, snapshots: readonly FailureSn
   }, ledger);
 }
 
-/** The value of `EntryState.sharedWith` for a failure. Culprits that had already failed in an earlier rollout are left out. */
+/** The value of `EntryState.sharedWith` for a failure. Culprits that had already failed in an earlier rollout are excluded. */
 export function listOtherCulprits(entry: Entry, culprits: readonly Entry[], numberPrefix: string): readonly string[] | undefined {
   const together = culprits.filter((it) => it.state.status !== "failed" || it.introducedBy === entry.introducedBy);
   return listOtherEntryNames(entry, together, numberPrefix);
@@ -95,8 +98,7 @@ function hasOtherCause({ state, introducedBy }: Entry, { entries }: Ledger, { bu
 
 /**
  * Sets the entries that are still open after `markCulpritsFailed` to "heldUp", because the rollout of the ledger's commit fails.
- * If `bundleFailures` has the failure of each bundle, an entry is held up only by its own bundles. `isPartial`: see
- * `isPartlyApplied`.
+ * If `bundleFailures` is not empty, an entry is blocked only by its own bundles. `isPartial`: see `isPartlyApplied`.
  */
 export function markEntriesBlocked(
   ledger: Ledger,
@@ -144,8 +146,8 @@ export function markEntriesBlocked(
 }
 
 /**
- * The entries of the ledger's commit that the trouble can concern. An entry with a Job's error always counts: `onlyCommits` comes
- * from the journal, which forgets the oldest commits if the Job fails for many commits in a row.
+ * The entries of the ledger's commit that the failure can affect. An entry with a Job error is always included: `onlyCommits`
+ * comes from the journal, which drops the oldest commits if the Job fails for many commits in a row.
  */
 export function listEntriesInScope({ entries }: Ledger, { onlyCommits }: FailureSnapshot): readonly Entry[] {
   return entries.filter(
@@ -153,6 +155,7 @@ export function listEntriesInScope({ entries }: Ledger, { onlyCommits }: Failure
   );
 }
 
+/** The entries to blame for a failure: the suspects that match the failing bundle, narrowed to the most likely ones. */
 export function findFailureCulprits(ledger: Ledger, snapshot: FailureSnapshot): readonly Entry[] {
   const { bundle, commit, preexistingSinceMs } = snapshot;
   const present = listEntriesInScope(ledger, snapshot);
@@ -169,7 +172,7 @@ export function findFailureCulprits(ledger: Ledger, snapshot: FailureSnapshot): 
   const suspects = matched.filter(
     (it) => isSuspect(it) || (preexistingSinceMs === undefined && mayLoseFixInRollback(it, ledger)),
   );
-  // An overwritten change is a suspect only if all are. One that was held up by another stays so when that is overwritten too.
+  // An overwritten change is a suspect only if all suspects are overwritten. Even then, changes that were blocked come last.
   const effective = suspects.filter((it) => !changesNoBundle(it));
   const notOverwritten = filterOrAll(
     filterOrAll(effective, (it) => !isOverwritten(it) || it.state.status !== "heldUp"),
@@ -184,7 +187,7 @@ export function findFailureCulprits(ledger: Ledger, snapshot: FailureSnapshot): 
   return byLikelihood.find((it) => it.length > 0) ?? suspects;
 }
 
-/** Returns a test for the entries that may have caused the trouble. */
+/** Returns a predicate for the entries that may have caused the failure. */
 function createSuspectTest(
   { entries, lastChange }: Pick<Ledger, "entries" | "lastChange">,
   snapshot: FailureSnapshot,
@@ -192,7 +195,7 @@ function createSuspectTest(
   const { commit, preexistingSinceMs, causeCommit, failedNames } = snapshot;
   const isPreexisting = preexistingSinceMs !== undefined;
   const cause = causeCommit ?? (isPreexisting ? noCauseCommit : lastChange);
-  // Changes that first ran together cannot be told apart by what happens afterwards.
+  // Changes that first ran together cannot be distinguished by what happens afterwards.
   const ranMs = entries.findLast((it) => it.introducedBy === cause && it.impact === "own")?.firstSuccess?.ms ?? -Infinity;
   const isSoonAfterSuccess = (preexistingSinceMs ?? snapshot.ms) - ranMs <= unhealthyAfterSuccessMs;
   return (entry) => {
@@ -202,7 +205,7 @@ function createSuspectTest(
     if (hasRun)
       return (isSoonAfterSuccess && firstSuccess?.ms === ranMs) || failedNames.some((it) => state.offline?.names.includes(it));
     if (!isEntryOpen(state)) return false;
-    // If a failed Job has kept a change from some bundles, the change reaches them with a later commit, `state.commit`.
+    // If a failed Job has blocked a change for some bundles, the change reaches them with a later commit, `state.commit`.
     if (isPreexisting) return introducedBy === cause || (state.status === "open" && state.commit === cause);
     return state.status !== "heldUp" || introducedBy === commit;
   };

@@ -1,7 +1,7 @@
 import { createFolderMatcher } from "../fleet/project-paths.ts";
 import type { ChangedFile } from "../git/landing.ts";
 
-/** Where the apps of a repository lie, as one GitRepo sees them. */
+/** The folders of a repository's apps, from the point of view of one GitRepo. */
 export interface RepositoryLayout {
   /** The GitRepo's own folders. Never empty: a GitRepo that reads the whole repository has no layout. */
   readonly paths: readonly string[];
@@ -10,12 +10,11 @@ export interface RepositoryLayout {
 }
 
 /**
- * Where a file lies, from the nearest to the farthest.
- *
+ * Where a file is relative to a GitRepo, from the nearest to the farthest.
  * - inside: in the GitRepo's folders.
- * - unclear: outside every app, or in an app that contains this app. Symlinks, `valuesFiles` and chart dependencies reach there.
+ * - unclear: outside every app, or in an app that contains this app. Symlinks, `valuesFiles` and chart dependencies can use it.
  * - elsewhere: in another app's folders.
- * - nowhere: in no app, and plainly not deployed: below `docs/` or a name that begins with a dot, or a page in the root.
+ * - nowhere: in no app, and clearly not deployed: below `docs/` or a name that begins with a dot, or a document in the root.
  */
 export const fileLocations = ["inside", "unclear", "elsewhere", "nowhere"] as const;
 export type FileLocation = (typeof fileLocations)[number];
@@ -24,7 +23,7 @@ export type FileLocator = (file: Pick<ChangedFile, "path" | "oldPath">) => FileL
 
 const undeployedPath = /^(?:\.|docs\/|[^/]+\.md$|readme[^/]*$)/i;
 
-/** Returns a function that places a file. A moved file has the nearer of its two places. */
+/** A moved file gets the nearer of its two locations. */
 export function createFileLocator(layout: RepositoryLayout | undefined): FileLocator {
   if (layout === undefined) return () => "inside";
   const isOwn = createFolderMatcher(layout.paths);
@@ -39,26 +38,26 @@ export function createFileLocator(layout: RepositoryLayout | undefined): FileLoc
   return ({ path, oldPath }) => (path === oldPath ? locate(path) : pickNearestLocation([locate(path), locate(oldPath)]));
 }
 
-/** The place of a whole change: the nearest of its files' places, or "unclear" if no file is known. */
+/** The location of a whole change: the nearest of its files' locations, or "unclear" if no file is known. */
 export function pickNearestLocation(locations: readonly FileLocation[]): FileLocation {
   return fileLocations.find((it) => locations.includes(it)) ?? "unclear";
 }
 
-/** True if files in the `closest` place explain a change so well that files in `location` are ruled out as its cause. */
+/** True if files in the `closest` location explain a change so well that files in `location` are ruled out as its cause. */
 export function isLocationRuledOut(location: FileLocation, closest: FileLocation): boolean {
   return (location === "nowhere" && closest !== location) || (location === "elsewhere" && closest === "inside");
 }
 
-/** False if a file in this place plainly belongs to something else. */
+/** False if a file in this location clearly belongs to something else. */
 export function mayAffectGitRepo(location: FileLocation): boolean {
   return location === "inside" || location === "unclear";
 }
 
-/** Stands for folders that are not known, or too many to keep. No folder has this name. */
+/** A placeholder for folders that are unknown, or too many to store. No real folder has this name. */
 export const anyFolder = "/";
 const foldersMax = 200;
 
-/** The folders of those files that may concern the GitRepo. The root is "". */
+/** The folders of the files that may affect the GitRepo. The root is "". */
 export function listRelevantFolders(files: readonly ChangedFile[] | null, locate: FileLocator): readonly string[] {
   const paths = files?.filter((it) => mayAffectGitRepo(locate(it))).flatMap((it) => [it.path, it.oldPath]);
   const folders = new Set(paths?.flatMap((it) => listPathPrefixes(it).at(-2) ?? (undeployedPath.test(it) ? [] : "")));
@@ -68,7 +67,9 @@ export function listRelevantFolders(files: readonly ChangedFile[] | null, locate
 /** The limit is low because each stream stores the files' names. */
 const filesMax = 20;
 
-/** The changed files in the GitRepo's folders. If they are too many, only those that name charts are kept, after an `anyFolder`. */
+/**
+ * The changed files in the GitRepo's folders. If there are too many: `anyFolder`, followed by the files that reference charts.
+ */
 export function listOwnFiles(files: readonly ChangedFile[] | null, locate: FileLocator): readonly string[] {
   const all = new Set(files?.flatMap((it) => [it.path, it.oldPath]));
   const paths = [...all].filter((path) => locate({ path, oldPath: path }) === "inside");
@@ -108,7 +109,7 @@ export interface MovedFolder {
 
 const movedFoldersMax = 10;
 
-/** The folders whose files went from inside the GitRepo's folders to outside, the outermost first. undefined if there are none. */
+/** The folders whose files were moved out of the GitRepo's folders, the outermost first. undefined if there are none. */
 export function findFoldersMovedOut(
   files: readonly ChangedFile[] | null,
   locate: FileLocator,

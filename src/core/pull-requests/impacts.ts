@@ -6,13 +6,13 @@ export interface ObservedChange {
   readonly commit: string;
   /** Whether Fleet's deployment ids show that the commit changed the target. */
   readonly change: "some" | "none";
-  /** The earlier commits whose Jobs may have cloned `commit` instead. The ids do not tell the changes of these commits apart. */
+  /** The earlier commits whose Jobs may have cloned `commit` instead. The ids do not distinguish the changes of these commits. */
   readonly mixedWith: readonly string[];
 }
 
 /**
- * Sets `impact` on the new entries. Fleet's deployment ids only show what all landings of a rollout did together. A landing's
- * files rule it out only if another landing explains the change, because a symbolic link can reach into any folder.
+ * Sets `impact` on the new entries. Fleet's deployment ids only show the combined effect of all landings of a rollout. A
+ * landing's files rule it out only if another landing explains the change, because a symbolic link can point into any folder.
  */
 export function assignImpacts(before: Ledger, { commit, change, mixedWith }: ObservedChange): Ledger {
   const isNew = (it: Entry) => it.impact === undefined || (it.state.status === "open" && mixedWith.includes(it.introducedBy));
@@ -29,7 +29,7 @@ export function assignImpacts(before: Ledger, { commit, change, mixedWith }: Obs
   return updated.lastChange === commit ? updated : { ...updated, lastChange: commit };
 }
 
-/** Sets `isEvaluatedInGroup` on the entries that are judged together, if one of them is undone already. */
+/** Flags the entries that are evaluated together, if one of them is already undone. */
 function markEvaluatedInGroup(ledger: Ledger, group: readonly Entry[]): Ledger {
   if (!group.some((it) => isEntryUndone(it) && !isEntryAbsent(it))) return ledger;
   return mapEntries(ledger, (it) =>
@@ -37,7 +37,9 @@ function markEvaluatedInGroup(ledger: Ledger, group: readonly Entry[]): Ledger {
   );
 }
 
-/** Counts each new landing with files in one of these places as a change. Used while Fleet cannot show what a commit changes. */
+/**
+ * Counts each new landing with files in one of these locations as a change. Used while Fleet cannot show what a commit changes.
+ */
 export function assignImpactsByFiles(ledger: Ledger, locations: readonly FileLocation[]): Ledger {
   return mapEntries(ledger, (it) => (it.impact === undefined && locations.includes(it.location) ? { ...it, impact: "own" } : it));
 }

@@ -7,8 +7,8 @@ import { markTraceUnknown } from "./trace.ts";
 import { isSameValue } from "../fleet/same-record.ts";
 
 /**
- * The git host can name a commit's pull request late. This replaces the entries that were taken for pushes by one entry for the
- * pull request, with a new version so that its state is reported.
+ * The git host can link a commit to its pull request late. This replaces the entries that were treated as pushes with one entry
+ * for the pull request. It gets a new version, so that its state is reported.
  */
 export function linkLatePullRequest(ledger: Ledger, landing: Landing, locate: FileLocator): Ledger {
   const { commit, rebased = [commit], pullRequest } = landing;
@@ -16,7 +16,7 @@ export function linkLatePullRequest(ledger: Ledger, landing: Landing, locate: Fi
   const main = pushes.findLast(mayHaveChanged) ?? pushes.at(-1);
   if (main === undefined || pullRequest === null || ledger.entries.some((it) => it.number === pullRequest.number)) return ledger;
   const version = ledger.version + 1;
-  // The commits of a rebase were traced one by one. So it is not known how much of their combined diff is left.
+  // The commits of a rebase were traced one by one, so it is not known how much of their combined diff remains.
   const combined = traceLanding(landing, locate);
   const isNewest = pushes.at(-1) === ledger.entries.at(-1) && main.lastPresentIn === undefined;
   const isUntouched = pushes.every((it) => it.content === "whole");

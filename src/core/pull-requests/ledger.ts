@@ -6,27 +6,26 @@ import { isOverwritten } from "./trace.ts";
 import type { ValueTags } from "./value-tags.ts";
 import { maySelectionsOverlap } from "../verdict/bundles/cluster-selection.ts";
 
-/*
- * What became of each pull request? Every stream keeps a ledger with one entry for each landing (a merged pull request or a
- * push), and every destination reads that ledger.
- *
- * 1. advance-ledger.ts brings the ledger to Fleet's commit. The lines of each landing that came or went show what is left of each entry.
- * 2. impacts.ts says which of the new landings changed the target, by Fleet's deployment ids and by their files.
- * 3. match-bundles.ts says which of the GitRepo's bundles each new landing changed. evidence.ts has the exceptions.
- * 4. transitions.ts sets each entry's state at a success, failures.ts at a failure, and failed-job.ts if Fleet's Job fails.
- *    job-culprits.ts says whom a failed Job blames.
- *
- * This folder knows no kind of destination and no merge method. An unclear case is "unconfirmed", and gets no special rule.
+/**
+ * Records what happened to each pull request. Every stream keeps a ledger with one entry for each landing (a merged pull request
+ * or a push), and every destination reads that ledger.
+ * 1. advance-ledger.ts moves the ledger to Fleet's commit. The diffs of added and removed landings show what remains of each
+ * entry.
+ * 2. impacts.ts determines which new landings changed the target, from Fleet's deployment ids and the landings' files.
+ * 3. match-bundles.ts determines which bundles each new landing changed. evidence.ts has the exceptions.
+ * 4. transitions.ts sets each entry's state on success, failures.ts on failure, and failed-job.ts if Fleet's Job fails.
+ * job-culprits.ts finds the entries to blame for a failed Job.
+ * This folder is independent of destination types and merge methods. An unclear case is "unconfirmed", and gets no special rule.
  */
 
 export interface Ledger {
-  /** The commit in which the entries' traces are measured; "" before the first. */
+  /** The commit that the entries' traces refer to; "" before the first. */
   readonly commit: string;
   /** The last commit whose success was applied to the entries. */
   readonly runs: string;
   /** The last commit that changed the target. */
   readonly lastChange: string;
-  /** Grows whenever an entry gets another state. An entry is news if its version is greater than the receiver acknowledged. */
+  /** Increases whenever an entry's state changes. An entry is an update if its version is greater than the acknowledged one. */
   readonly version: number;
   /** The version at which the ledger last skipped commits whose landings it could not list. */
   readonly gapVersion?: number | undefined;
@@ -34,13 +33,13 @@ export interface Ledger {
   readonly isResumed?: true | undefined;
   /** Set once the GitRepo has had several bundles. If only one bundle is left later, its app keeps its name. */
   readonly hasHadSeveralBundles?: true | undefined;
-  /** The folders of bundles whose names Fleet has cut, as far as the landings' files have shown them. */
+  /** The folders of the Bundles whose names Fleet has truncated, as far as the landings' files have revealed them. */
   readonly truncatedFolders?: readonly string[] | undefined;
   /** Oldest first. */
   readonly entries: readonly Entry[];
   /** Absent if no bundle of the target has Helm values from git. */
   readonly tags?: ValueTags | undefined;
-  /** The target's bundles as they were before the entries that still have `matching`, sorted by name. Absent if not known. */
+  /** The target's bundles as they were before the entries whose match is pending, sorted by name. Absent if not known. */
   readonly bundles?: readonly SeenBundle[] | undefined;
 }
 
@@ -56,7 +55,7 @@ export function isEntryOpen({ status }: Pick<EntryState, "status">): boolean {
   return status === "open" || status === "failed" || status === "heldUp";
 }
 
-/** True if the state counts as a success. A change that has failed turns green only if all its lines are still there. */
+/** True if the state counts as a success. A change that has failed succeeds only if all its lines are still there. */
 export function isEntrySuccessful({ status, hasFailed }: Pick<EntryState, "status" | "hasFailed">): boolean {
   return status === "deployed" || status === "unchanged" || (status === "changed" && hasFailed !== true);
 }
@@ -70,11 +69,15 @@ export function isBlockedByJob({ state }: Pick<Entry, "state">): boolean {
   return state.status === "heldUp" && state.jobError !== undefined;
 }
 
+/** True if Fleet has moved to a commit that does not contain the entry's landing, as in a rollback. */
 export function isEntryAbsent({ lastPresentIn }: Entry): boolean {
   return lastPresentIn !== undefined;
 }
 
-/** True if Fleet has left the entry, and its state does not show that yet. A rollback takes nothing from a reverted change. */
+/**
+ * True if Fleet's commit no longer contains the entry, and its state does not show that yet. A rollback does not affect a change
+ * whose revert is deployed.
+ */
 export function isRollbackPending({ state, lastPresentIn }: Entry): boolean {
   return (
     lastPresentIn !== undefined &&
@@ -83,7 +86,7 @@ export function isRollbackPending({ state, lastPresentIn }: Entry): boolean {
   );
 }
 
-/** The name of the landing that brought a cherry-picked copy of the entry; undefined if the entry did not come as a copy. */
+/** The name of the landing that brought a cherry-picked copy of the entry; undefined if the entry was not cherry-picked. */
 export function getCherryPickName({ carrier }: Entry): string | undefined {
   return carrier?.isCopy === true ? carrier.name : undefined;
 }
@@ -93,7 +96,7 @@ export function withEntryDetails(entry: Entry, details: EntryDetails): Entry {
   return { ...entry, details: { ...entry.details, ...details } };
 }
 
-/** Whether the entry changed the target. Until Fleet has shown that, the place of the entry's files decides. */
+/** Whether the entry changed the target. Until Fleet has shown that, the location of the entry's files decides. */
 export function mayHaveChanged({ impact, location }: Entry): boolean {
   return impact === undefined ? mayAffectGitRepo(location) : impact === "own";
 }
@@ -108,13 +111,14 @@ export function getReportedImpact({ impact, state }: Pick<Entry, "impact" | "sta
   return state.status === "unchanged" ? "none" : impact;
 }
 
+/** True if both entries may have changed the same bundle on the same cluster. */
 export function sharesBundle(one: Entry, other: Entry): boolean {
   const isShared = (name: string) =>
     other.bundles?.includes(name) !== false && maySelectionsOverlap(one.places?.[name], other.places?.[name]);
   return getEntryBundles(one)?.some(isShared) ?? !changesNoBundle(other);
 }
 
-/** `Entry.bundles`, or a GitRepo's only bundle if the entry has changed it on some of its clusters. */
+/** `Entry.bundles`, or the only bundle of a GitRepo if the entry changed it on only some of its clusters. */
 export function getEntryBundles({ bundles, places }: Pick<Entry, "bundles" | "places">): readonly string[] | undefined {
   return bundles ?? (places && Object.keys(places));
 }
@@ -124,7 +128,7 @@ export function isCertainCause({ location, isShared }: Entry): boolean {
   return location === "inside" && isShared !== true;
 }
 
-/** The entries most likely to blame: those of the newest rollout, and among them those with files in the app's own folder. */
+/** Selects the entries of the newest rollout, and among them those with files in the app's own folder. */
 export function selectLikeliestCulprits(entries: readonly Entry[]): readonly Entry[] {
   const newest = entries.filter((it) => it.introducedBy === entries.at(-1)?.introducedBy);
   return filterOrAll(newest, isCertainCause);
@@ -135,17 +139,17 @@ export function filterOrAll(entries: readonly Entry[], test: (entry: Entry) => b
   return entries.some(test) ? entries.filter(test) : entries;
 }
 
-/** For people: "#2", or a short SHA. `numberPrefix` is the host's character before a number. */
+/** "#2", or a short SHA for a push. `numberPrefix` is the character that the host puts before a pull request's number. */
 export function formatEntryName({ number, commit }: Pick<Entry, "number" | "commit">, numberPrefix: string): string {
   return number === 0 ? commit.slice(0, 7) : `${numberPrefix}${number}`;
 }
 
-/** The key of an entry. It is equal for two entries of the same landing. */
+/** Equal for two entries of the same landing. */
 export function getEntryId(entry: Pick<Entry, "number" | "commit">): string {
   return formatEntryName(entry, "#");
 }
 
-/** True if a later landing was seen to take lines from the entry, unless that landing changed nothing on this target. */
+/** True if a later landing is known to have changed the entry's lines, unless that landing had no impact on this target. */
 export function isEntryEdited({ loss, changedBy }: Entry, { entries }: Ledger, numberPrefix: string): boolean {
   return (
     loss !== undefined &&
@@ -153,13 +157,13 @@ export function isEntryEdited({ loss, changedBy }: Entry, { entries }: Ledger, n
   );
 }
 
-/** True if the entry was overwritten before it had any trouble, and another change of the same bundles has trouble. */
+/** True if the entry was overwritten before it had any problem, and another change of the same bundles has a problem. */
 export function isReplacedByUnhealthy(entry: Entry, { entries }: Ledger): boolean {
   const isUnhealthy = (it: Entry) => isEntryOpen(it.state) && it.details.cause !== undefined && sharesBundle(it, entry);
   return entry.details.cause === undefined && isOverwritten(entry) && entries.some(isUnhealthy);
 }
 
-/** True if later landings have undone a change that concerns this GitRepo. A change of another app's files does not count. */
+/** True if later landings have undone a change that affects this GitRepo. A change of another app's files does not count. */
 export function isEntryUndone({ content, impact, location }: Entry): boolean {
   return content === "undone" && (impact === "own" || location === "inside");
 }
@@ -169,7 +173,7 @@ export function isRevertEntry(entry: Entry, { entries }: Ledger, numberPrefix: s
   return entries.some((it) => it.loss === "inverse" && it.changedBy === formatEntryName(entry, numberPrefix));
 }
 
-/** Returns `ledger` itself if `update` returns every entry itself, so that nothing is stored again. */
+/** Returns the same ledger if `update` changes no entry, so that it is not stored again. */
 export function mapEntries(ledger: Ledger, update: (entry: Entry) => Entry): Ledger {
   const entries = ledger.entries.map(update);
   if (entries.every((it, index) => it === ledger.entries[index])) return ledger;

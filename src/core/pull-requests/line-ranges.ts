@@ -4,7 +4,7 @@ import type { DiffBlock } from "../git/landing.ts";
 // A file can have the same line under several YAML keys. Line numbers show whether a later diff touches the lines of a change, or
 // only equal lines elsewhere.
 
-/** By the hash of a file: its changed blocks. null if they are not known, or several commits have changed the file. */
+/** By file hash: the file's changed blocks. null if they are not known, or several commits have changed the file. */
 export type BlocksByFile = ReadonlyMap<string, readonly DiffBlock[] | null>;
 
 /** Adjacent lines that a change added, or the lines that have replaced them. The length is 0 where lines were only removed. */
@@ -16,10 +16,10 @@ interface LineRange {
   readonly isTracked: boolean;
 }
 
-/** A change in more places has no spans, and its lines are only counted. */
+/** A change with more ranges stores none, and its lines are only counted. */
 const rangesMax = 12;
 
-/** The spans of a change in its own commit, as text. Line numbers from another branch cannot be followed. */
+/** The line ranges of a change in its own commit, as text. Line numbers from another branch cannot be tracked. */
 export function encodeLineRanges(blocks: BlocksByFile, { isTracked }: Pick<LineRange, "isTracked">): string | undefined {
   const ranges = [...blocks].flatMap(([file, fileBlocks]) =>
     (fileBlocks ?? []).map((it, index, all) => ({
@@ -32,24 +32,24 @@ export function encodeLineRanges(blocks: BlocksByFile, { isTracked }: Pick<LineR
   return ranges.length > rangesMax ? undefined : formatRanges(ranges);
 }
 
-/** Where the blocks of a later diff lie, compared with the lines of a change. */
+/** How the blocks of a later diff overlap with the lines of a change. */
 export interface RangeOverlap {
   readonly ranges: string | undefined;
-  /** The files in which the diff is known to leave the change alone. */
+  /** The files in which the diff is known not to touch the change. */
   readonly untouchedFiles: ReadonlySet<string>;
   /** False if, in some file, the diff does not touch the last known position of the change. */
   readonly touchesAllFiles: boolean;
-  /** Like `touchesAllFiles`, but also false if the diff is known only to edit or remove the lines next to that position. */
+  /** Like `touchesAllFiles`, but also false if the diff is known to edit or remove only the lines next to that position. */
   readonly mayRestore: boolean;
-  /** True if the diff is known to remove a line of the spans. */
+  /** True if the diff is known to remove a line of the ranges. */
   readonly removesLine: boolean;
-  /** True if the diff is known to put lines where the change only removed some. */
+  /** True if the diff is known to insert lines where the change only removed some. */
   readonly fillsGap: boolean;
-  /** True if the diff puts other lines where the change's lines stood. */
+  /** True if the diff replaces the change's lines with other lines. */
   readonly replacesLine: boolean;
 }
 
-/** Compares the spans in `text` with a later diff. `isNext`: the diff's base is the commit in which the spans are measured. */
+/** Compares the ranges in `text` with a later diff. `isNext`: the diff's base is the commit that the ranges refer to. */
 export function compareLineRanges(text: string | undefined, blocks: BlocksByFile, isNext: boolean): RangeOverlap {
   const overlaps = parseRanges(text).map((range) => {
     const fileBlocks = blocks.get(range.file);
@@ -88,7 +88,7 @@ export function compareLineRanges(text: string | undefined, blocks: BlocksByFile
   };
 }
 
-/** The span after a diff. `fileBlocks` are all blocks of the span's file. The span grows to cover the blocks `overlapping` it. */
+/** The range after a diff. It grows to cover the blocks that overlap it. */
 function shiftRange(
   range: LineRange,
   { fileBlocks, overlapping }: { fileBlocks: readonly DiffBlock[]; overlapping: readonly DiffBlock[] },
@@ -103,7 +103,7 @@ function countNetLines(blocks: readonly DiffBlock[]): number {
   return blocks.reduce((sum, it) => sum + it.added - it.removed, 0);
 }
 
-/** `FILE` and `LINE+LENGTH` for each span, with `~` in place of `+` once it is not followed. */
+/** `FILE` and `LINE+LENGTH` for each range, with `~` instead of `+` once it is no longer tracked. */
 function formatRanges(ranges: readonly LineRange[]): string | undefined {
   return ranges.map((it) => `${it.file}${it.line}${it.isTracked ? "+" : "~"}${it.length}`).join(" ") || undefined;
 }

@@ -31,9 +31,9 @@ const matchedBundlesMax = 200;
 export interface MatchContext {
   readonly rollout: Rollout;
   readonly stages: StageNames;
-  /** True if the landings are those of an application's own repository, whose files say nothing about bundles. */
+  /** True if the landings are from an application's own repository, whose files are unrelated to bundles. */
   readonly isApplicationRepo: boolean;
-  /** Set if the entries should keep what happened to their bundles. `before` has those of the bundles that existed before. */
+  /** Set if the entries should record what happened to their bundles. `before` lists those of the bundles that existed before. */
   readonly describe?:
     | ((change: { names: readonly string[]; before: readonly BundleFacts[] } & Pick<Entry, "places">) => RolloutChanges)
     | undefined;
@@ -41,7 +41,7 @@ export interface MatchContext {
 
 type Match = Pick<Entry, "bundles" | "places" | "isShared">;
 
-/** Matches the new entries to bundles. This is repeated in each pass, until Fleet has shown all that the commit does. */
+/** Runs in each evaluation, until Fleet's objects fully reflect the commit. */
 export function matchEntriesToBundles(ledger: Ledger, { rollout, stages, isApplicationRepo, describe }: MatchContext): Ledger {
   const { targetBundles, phase } = rollout;
   if (targetBundles?.isWritten !== true) return ledger;
@@ -55,7 +55,7 @@ export function matchEntriesToBundles(ledger: Ledger, { rollout, stages, isAppli
     before,
     revised: ledger.bundles === undefined ? [] : revised,
   });
-  // Without any cluster, Fleet shows nothing of a change. It has neither been deployed, nor removed an app, nor changed nothing.
+  // Without any cluster, Fleet shows no effect of a change, so it cannot count as deployed, as a removal, or as unchanged.
   const hasEvidence = rollout.clusters.total > 0 || (before.size > 0 && unmatched.length === 0);
   const isFinal =
     phase === "ready" || (targetBundles.isSettled && hasEvidence && (phase === "failed" || revised.every((it) => it.isKnown)));
@@ -86,11 +86,11 @@ export function matchEntriesToBundles(ledger: Ledger, { rollout, stages, isAppli
   });
   const bundles = isFinal ? snapshotBundles(targetBundles, before) : (ledger.bundles ?? getInitialBundles(targetBundles));
   if (matched === ledger && isSameValue(bundles, ledger.bundles)) return ledger;
-  // `hasHadSeveralBundles` is set only together with another change. Otherwise an upgrade would cause a write of every stream.
+  // This flag is set only together with another change. Otherwise an upgrade would cause a write of every stream.
   return { ...matched, bundles, ...(Math.max(targetBundles.byName.size, before.size) > 1 && { hasHadSeveralBundles: true }) };
 }
 
-/** A ledger that begins without clusters notes that, because the first cluster makes every bundle look changed. */
+/** An empty list records that the ledger began without clusters, because the first cluster makes every bundle look changed. */
 function getInitialBundles({ isSettled, byName }: TargetBundles): readonly SeenBundle[] | undefined {
   return isSettled && byName.size > 0 && ![...byName.values()].some(mayBeOnTarget) ? [] : undefined;
 }
@@ -102,8 +102,8 @@ interface PartialMatch {
 }
 
 /**
- * Matches an entry that a failed Job keeps from some bundles. The entry keeps its `pendingMatch`, so it cannot succeed, and is
- * matched again when Fleet has written those bundles.
+ * Matches an entry that a failed Job blocks for some bundles. Its match stays pending, so it cannot succeed, and it is matched
+ * again when Fleet has written those bundles.
  */
 function applyPartialMatch(entry: Entry, { written, unwritten, isFinal }: PartialMatch): Entry {
   const all = [...new Set([...written, ...unwritten])];
@@ -117,7 +117,10 @@ function applyPartialMatch(entry: Entry, { written, unwritten, isFinal }: Partia
 /** The list is limited because each stream stores it. */
 const truncatedFoldersMax = 200;
 
-/** Fleet cuts long Bundle names. This notes the folders of such Bundles, because only the landings' paths show the full name. */
+/**
+ * Fleet truncates long Bundle names. This records the folders of such Bundles, because only the landings' paths show the full
+ * name.
+ */
 export function recordTruncatedFolders(ledger: Ledger, { gitRepo, targetBundles }: Rollout): Ledger {
   const { entries, truncatedFolders: known = [], bundles = [] } = ledger;
   if (entries.every((it) => it.pendingMatch === undefined)) return ledger;
@@ -141,7 +144,7 @@ function snapshotBundles({ byName }: TargetBundles, before: ReadonlyMap<string, 
   return seen.sort((one, other) => (one.name < other.name ? -1 : 1));
 }
 
-/** The bundle's digest before its last change; undefined unless the present digest is known to differ. */
+/** The bundle's digest before its last change; undefined unless the current digest is known to differ. */
 export function getPreviousDigest({ revision, digest }: BundleFacts, seen: SeenBundle | undefined): string | undefined {
   const previous = seen?.revision === revision ? seen.formerDigest : seen?.digest;
   return digest === undefined || digest === previous ? undefined : previous;
@@ -154,7 +157,7 @@ interface Comparison extends Pick<MatchContext, "rollout" | "stages"> {
   readonly revised: readonly TargetBundle[];
 }
 
-/** All landings of an application arrive with its bump, and so on the clusters that the bump has changed. */
+/** All landings of an application arrive with its version bump, and so on the clusters that the bump has changed. */
 function matchByBump(entries: readonly Entry[], { targetBundles: { byName }, before }: Comparison): ReadonlyMap<Entry, Match> {
   if (entries.length === 0) return new Map();
   const clustersByBundle = [...byName].map(([name, it]) => [name, selectChangedClusters(before.get(name), it)] as const);
@@ -175,7 +178,7 @@ function matchByChanges(entries: readonly Entry[], comparison: Comparison): Read
   // An unhealthy bundle still shows the new deployment ids of an older change that never ran. Such ids count only if its fleet.yaml
   // may have changed, because no digest covers its `dependsOn`.
   const mayHaveNewFleetYaml = createFleetYamlTest(entries, { gitRepo, names });
-  // An entry stays here while it fails a Job. The other changes of its commit were matched long ago.
+  // An entry stays unmatched while it has a Job error, but the other changes of its commit were matched long ago.
   const commits = new Set([
     rollout.key.commit,
     ...entries.flatMap((it) => (it.state.jobError === undefined ? it.introducedBy : [])),

@@ -3,29 +3,34 @@ import type { TargetBundle } from "../verdict/rollout.ts";
 import type { Entry } from "./entry.ts";
 import { type Ledger, getEntryBundles, isEntrySuccessful, mapEntries } from "./ledger.ts";
 
-// A deployed change is not blamed if its app goes down together with an app that it did not touch. Such an outage is more likely
-// the cluster's. Only the blame depends on this file: the failure is posted, pages and closes gates like any other.
+// A deployed change is not blamed if its app goes down together with an app that it did not change. The cluster is the more
+// likely cause of such an outage. This only affects blame: the failure is posted, pages and closes gates like any other.
 
-/** A change that becomes unhealthy within this time after its success turns red. A later failure is blamed on the cluster. */
+/**
+ * A change that becomes unhealthy within this time after its success is marked as failed. A later failure is blamed on the
+ * cluster.
+ */
 export const unhealthyAfterSuccessMs = 3_600_000;
 
-/** Apps go down together if they begin within this time. It is short, so that a sick neighbour rarely excuses a bad change. */
+/**
+ * Apps share an outage if they go down within this time. It is short, so that another unhealthy app rarely hides a bad change.
+ */
 const outageWindowMs = 120_000;
 
-/** A bundle that does not run on one cluster. */
+/** A bundle that is down on one cluster. */
 export interface Downtime {
   readonly bundle: string;
   /** As in `BundleOnCluster.key`. */
   readonly cluster: string;
   readonly sinceMs: number;
-  /** False for new work that has never run there. */
+  /** False for a new deployment that has never run there. */
   readonly hasRun: boolean;
 }
 
 /** What is down in all GitRepos of a namespace. */
 export interface Outages {
   readonly listDowntimes: (uid: string) => readonly Downtime[];
-  /** True if an app that ran on the cluster went down there in this time, and the landing of `commit` did not change it. */
+  /** True if an app that ran on the cluster went down there in this interval, and the landing of `commit` did not change it. */
   readonly isUnchangedAppDown: (query: { commit: string; cluster: string; fromMs: number; untilMs: number }) => boolean;
 }
 
@@ -35,7 +40,7 @@ interface OutageContext {
   readonly outages: Outages;
 }
 
-/** Sets or removes `Entry.outage` on each change that has run. Call this before anybody is blamed. */
+/** Sets or clears `Entry.outage` on each change that has run. Call this before any entry is blamed. */
 export function updateEntryOutages(ledger: Ledger, context: OutageContext): Ledger {
   const hasProblem = [...context.byName.values()].some(isFailedOrCrashing);
   return mapEntries(ledger, (entry) => {
@@ -55,7 +60,7 @@ function findOutage(entry: Entry, context: OutageContext): Entry["outage"] {
     sinceMs <= untilMs ||
     context.outages.isUnchangedAppDown({ commit, cluster, fromMs: sinceMs - outageWindowMs, untilMs: sinceMs + outageWindowMs });
   if (!blamable.every(isShared)) return undefined;
-  // A crash loop shows early, when the neighbour may only have a short dip. So the answer is kept only once the app has failed.
+  // A crash loop shows early, when the other app may be only briefly unready. So the result is kept only once the app has failed.
   const isProven = downtimes.some((it) => it.hasFailed) && downtimes.every(isShared);
   return { untilMs: isProven ? downtimes.reduce((ms, it) => Math.max(ms, it.sinceMs), untilMs) : untilMs };
 }
@@ -69,7 +74,7 @@ interface EntryDowntime extends Downtime {
 function listDowntimes(entry: Entry, { gitRepoUid, byName, outages }: OutageContext): readonly EntryDowntime[] {
   const ranMs = entry.firstSuccess?.ms ?? Infinity;
   return [...Map.groupBy(outages.listDowntimes(gitRepoUid), (it) => it.bundle)].flatMap(([name, all]) => {
-    // A bundle's failure is as old as its oldest trouble, on whichever cluster that is.
+    // A bundle's failure dates from its oldest problem on any cluster.
     if (all.every((it) => it.sinceMs > ranMs + unhealthyAfterSuccessMs)) return [];
     // A later change that fails on other clusters has its own culprit.
     const downtimes = all.filter((it) => it.hasRun && it.sinceMs >= ranMs);

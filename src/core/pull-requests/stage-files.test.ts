@@ -20,7 +20,7 @@ test.each([
   ["base/namespaces/dev.yaml", "prod", "dev", "any"],
   ["test-data.yaml", "prod", "test", "any"],
   ["", "prod", "dev", "any"],
-])("%j in the stage %j beside %j: %s", (...[paths, own, other, stage]) => {
+])("%j in the stage %j with the other stages %j: %s", (...[paths, own, other, stage]) => {
   expect(inferStageOfFiles(paths.split(" ").filter(Boolean), { own, others: [other].filter(Boolean) })).toBe(stage);
 });
 

@@ -1,31 +1,32 @@
 import { toStagePattern, findStageWord, splitNameWords } from "../fleet/stage-names.ts";
 import { isFleetYaml } from "./folders.ts";
 
-// A Bundle does not show which values file a cluster gets. Teams name such files and overlays after their stages, so the names decide.
+// A Bundle does not show which values file a cluster gets. Teams name such files and overlays after their stages, so the stage is
+// inferred from the names.
 
 export interface StageNames {
   /** The target, or else the GitRepo's stage; "" if there is neither. */
   readonly own: string;
   /** The Notification's other targets. */
   readonly others: readonly string[];
-  /** The names of the clusters in question, and of all clusters of the bundle. Files can be named after those too. */
+  /** The names of the clusters under evaluation, and of all clusters of the bundle. Files can be named after those too. */
   readonly clusters?: { readonly own: readonly string[]; readonly all: readonly string[] };
 }
 
-/** own: some files are named after this stage · other: all are named after other stages · any: the names do not show it. */
+/** own: some files are named after this stage. other: all are named after other stages. any: the names do not show it. */
 export type FilesStage = "own" | "other" | "any";
 
-/** Which stage these files of one bundle are for. Their paths begin below the bundle's folder. */
+/** `paths` are files of one bundle, relative to the bundle's folder. */
 export function inferStageOfFiles(paths: readonly string[], stages: StageNames): FilesStage {
   const found = paths.map((it) => inferStageOfFile(it, stages));
   if (found.includes("own")) return "own";
   return found.length > 0 && found.every((it) => it === "other") ? "other" : "any";
 }
 
-/** Every stage reads these folders, also a file such as `base/namespaces/prod.yaml`. */
+/** Every stage reads these folders, even a file such as `base/namespaces/prod.yaml`. */
 const sharedFolder = /(?:^|\/)(?:base|templates)\//;
 
-/** True for a manifest or a template that every stage reads, because it lies in no overlay. */
+/** True for a manifest or a template that every stage reads, because it is in no overlay. */
 export function isForAllStages(path: string): boolean {
   const words = splitNameWords(path);
   const mayHoldValues = words.includes("values") || isFleetYaml(path) || findStageWord(words) !== undefined;
@@ -39,7 +40,7 @@ function inferStageOfFile(path: string, { own, others, clusters }: StageNames): 
     .split("/")
     .map(toLabel)
     .filter(Boolean);
-  // The values of prod are not only for a cluster that is called prod.
+  // A file that is named after the stage prod also applies to clusters that are not called prod.
   const nonStageLabels = new Set(labels.filter((it) => it !== toLabel(own) && getStageRank(it) === undefined));
   const matchingClusters = clusters?.all.filter((it) => nonStageLabels.has(toLabel(it))) ?? [];
   if (matchingClusters.length > 0) return matchingClusters.some((it) => clusters?.own.includes(it)) ? "own" : "other";
@@ -52,7 +53,7 @@ function inferStageOfFile(path: string, { own, others, clusters }: StageNames): 
   const ranks = labels.flatMap((it) => getStageRank(it) ?? []);
   const ownRank = getStageRank(ownLabel);
   if (ranks.length === 0 || ownRank === undefined || ranks.includes(ownRank)) return "any";
-  // If each stage is a GitRepo of its own, `others` is empty. Any usual name of another stage then counts.
+  // If each stage has its own GitRepo, `others` is empty. Any common name of another stage then counts.
   const isKnownStage = others.length === 0 || others.some((it) => ranks.includes(getStageRank(toLabel(it)) ?? -1));
   return isKnownStage ? "other" : "any";
 }
@@ -65,7 +66,7 @@ function toLabel(name: string): string {
 }
 
 /**
- * A number that is equal for the usual names of one stage, such as prod and production. undefined for any other name, and for a
+ * A number that is equal for the common names of one stage, such as prod and production. undefined for any other name, and for a
  * name that covers several stages, such as nonprod.
  */
 function getStageRank(label: string): number | undefined {

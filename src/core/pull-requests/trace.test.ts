@@ -58,11 +58,11 @@ test.each<[string, Change, readonly Change[], string]>([
   ["the file of a large change is touched", many("+"), ["+more"], "partial by #2"],
   ["it cannot be read itself, and nothing follows", null, [], "whole"],
   ["it cannot be read itself, and something follows", null, [bump], "unknown by #2"],
-])("what is left of a change if %s", (_name, change, later, expected) => {
+])("what remains of a change if %s", (_name, change, later, expected) => {
   expect(after(createTrace(diff(change)), ...later)).toBe(expected);
 });
 
-test("a change without hashes stays whole only until something may concern it", () => {
+test("a change without hashes stays whole only until a landing may affect it", () => {
   const trace = dropTraceHashes(createTrace(diff(bump)));
   expect(
     updateTrace(trace, {

@@ -3,27 +3,27 @@ import { type DiffBlock, type ChangedFile, addCount } from "../git/landing.ts";
 import { type BlocksByFile, type RangeOverlap, compareLineRanges, encodeLineRanges } from "./line-ranges.ts";
 import type { UnconfirmedReason } from "./unconfirmed.ts";
 
-// A trace says whether a change is still there. It is found from diffs and not from commit messages, because most changes are
-// undone by hand.
+// A trace records whether a change is still present. It is computed from diffs and not from commit messages, because most changes
+// are undone manually.
 
-/** What is left of a change in a later commit. */
+/** What remains of a change in a later commit. README.md in this folder has a worked example. */
 export interface Trace {
-  /** A list of `CountedHash`, kept as text because every stream holds and stores some hundred hashes. */
+  /** A list of `CountedHash`, encoded as text because every stream keeps and stores hundreds of hashes. */
   readonly hashes: string;
   /** undone: every added line is gone, and every removed line is back. The change stays undone until a line returns. */
   readonly content: "whole" | "partial" | "undone" | "unknown";
   /** Why `content` is "unknown". Absent otherwise, and in data from an earlier release. */
   readonly unknownReason?: UnconfirmedReason | undefined;
-  /** The last landing that took something from the change, or the landing that undid it: "#14", or a short SHA. */
+  /** The last landing that changed the change's lines, or the landing that undid it: "#14", or a short SHA. */
   readonly changedBy?: string | undefined;
-  /** How `changedBy` took lines from the change. Absent if no line was seen to go. */
+  /** How `changedBy` changed those lines. Absent if no line is known to be lost. */
   readonly loss?: (typeof lossKinds)[number] | undefined;
   /** The line numbers of the change (line-ranges.ts). Absent if they are not known. */
   readonly ranges?: string | undefined;
 }
 
 /**
- * - inverse: the later landing takes back the whole change, and does nothing else.
+ * - inverse: the later landing reverts the whole change, and does nothing else.
  * - overwrite: the change only added lines, and other lines have replaced them.
  * - bump: later landings have only set newer versions.
  * - edit: anything else.
@@ -32,7 +32,7 @@ export const lossKinds = ["inverse", "overwrite", "bump", "edit"] as const;
 
 /** A landing's diff, in which every path and every line is replaced by its hash. */
 export interface HashedDiff {
-  /** By the hashes of a file and a line: how often the line was added (above 0) or removed (below 0). */
+  /** By file hash plus line hash: how often the line was added (positive) or removed (negative). */
   readonly lines: ReadonlyMap<string, number>;
   /** The hashes of the changed files' paths. */
   readonly files: ReadonlySet<string>;
@@ -48,8 +48,8 @@ export interface HashedDiff {
 }
 
 /**
- * The hash of a line that a change added (`delta` above 0) or removed (below 0). `remaining` begins as `delta`, and later diffs
- * add their counts to it. A key that is only a path's hash means the whole file, and any later change of that file sets
+ * The hash of a line that a change added (`delta` is positive) or removed (negative). `remaining` starts as `delta`, and later
+ * diffs add their counts to it. A key that is only a path hash means the whole file, and any later change of that file sets
  * `remaining` to 0.
  */
 interface CountedHash {
@@ -58,9 +58,9 @@ interface CountedHash {
   readonly remaining: number;
 }
 
-/** A change with more lines is traced by a sample of its lines, and by its files as wholes. */
+/** A change with more lines is traced by a sample of its lines, and by one hash for each of its files. */
 export const traceHashesMax = 32;
-/** The key that means all files at once. Once its `remaining` is 0, the change can never be found whole again. */
+/** The key that represents all files. Once its `remaining` is 0, the change can never be "whole" again. */
 const allFilesKey = "*";
 const unknownMarker: CountedHash = { key: allFilesKey, delta: 1, remaining: 0 };
 
@@ -85,7 +85,6 @@ function movesLines({ lines, blocks = [] }: ChangedFile): boolean {
   return blocks.reduce((sum, it) => sum + it.removed, 0) > counted;
 }
 
-/** `diff` minus the diffs in `parts`. */
 export function subtractDiffs(diff: HashedDiff, parts: readonly HashedDiff[]): HashedDiff {
   if (parts.length === 0) return diff;
   const lines = new Map(diff.lines);
@@ -120,15 +119,15 @@ export interface LaterChange {
   /** 1 if the landing arrives; -1 if Fleet moves to a commit without the landing. */
   readonly direction: 1 | -1;
   readonly name: string;
-  /** False if all the landing's files plainly belong to something other than this GitRepo. */
+  /** False if all the landing's files clearly belong to something other than this GitRepo. */
   readonly mayAffectGitRepo: boolean;
   /** The landing's own trace, which has only its files in the GitRepo. */
   readonly ownTrace: Trace;
-  /** False if the diff's line numbers are those of another branch, or Fleet goes back. */
+  /** False if the diff's line numbers are from another branch, or Fleet rolls back. */
   readonly isNext: boolean;
 }
 
-/** What is left of a change after a later landing. Returns `trace` itself if that landing leaves the change alone. */
+/** Applies a later landing to a trace. Returns the same trace if that landing does not touch the change. */
 export function updateTrace(trace: Trace, later: LaterChange): Trace {
   const { diff, direction, name, mayAffectGitRepo } = later;
   if (diff === null) return markTraceUnknown(trace, "diffUnavailable");
@@ -136,7 +135,7 @@ export function updateTrace(trace: Trace, later: LaterChange): Trace {
   const before = parseHashes(trace);
   const overlap = compareLineRanges(trace.ranges, diff.blocks, later.isNext);
   const { ranges, untouchedFiles, touchesAllFiles } = overlap;
-  // Equal lines in another place do not bring a change back.
+  // Equal lines at another position do not restore a change.
   if (trace.content === "undone" && trace.loss !== undefined && !overlap.mayRestore) return { ...trace, ranges };
   const isInverse = touchesAllFiles && !hasSecondCopy(before, later) && isInverseOf(before, later);
   const getCountChange = (hash: CountedHash) => {
@@ -163,12 +162,12 @@ export function updateTrace(trace: Trace, later: LaterChange): Trace {
   return keepFirstReason(after, trace, isTraced ? "linesChanged" : "notTraced");
 }
 
-/** A quick test that does not parse the hashes. Most landings are for other files, and must cost little. */
+/** A fast check that does not parse the hashes. Most landings change other files, and must be cheap to process. */
 function mayOverlap({ hashes }: Trace, diff: HashedDiff, mayAffectGitRepo: boolean): boolean {
   return (mayAffectGitRepo && hashes.includes(allFilesKey)) || diff.affectedFiles.some((it) => hashes.includes(it));
 }
 
-/** A promotion can list a change that is here already. A revert in the same promotion then takes back only that second copy. */
+/** A promotion can list a change that is already present. A revert in the same promotion then removes only that second copy. */
 function hasSecondCopy(hashes: readonly CountedHash[], { isNext }: LaterChange): boolean {
   return !isNext && hashes.every((it) => it.remaining / it.delta > 1);
 }
@@ -178,7 +177,7 @@ interface DiffOverlap {
   readonly trace: Trace;
   readonly diff: HashedDiff;
   readonly overlap: RangeOverlap;
-  /** The hashes of the trace that the diff takes back. */
+  /** The hashes of the trace that the diff reverts. */
   readonly reverted: readonly CountedHash[];
 }
 
@@ -197,7 +196,7 @@ function removesOwnLine({ trace, diff, overlap, reverted }: DiffOverlap): boolea
   return overlap.removesLine && trace.content === "whole" && (reverted.length > 0 || diff.movesLines);
 }
 
-/** How the diff took lines from the change (see `lossKinds`). `after` are the change's hashes with the diff counted in. */
+/** See `lossKinds`. `after` are the change's hashes with the diff applied. */
 function classifyLoss({ trace, diff, overlap, reverted }: DiffOverlap, after: readonly CountedHash[]): Trace["loss"] {
   if (overlap.replacesLine && after.every((it) => it.delta > 0) && classifyContent(after) === "undone") return "overwrite";
   const isBump = trace.loss !== "edit" && reverted.length > 0 && reverted.every((it) => diff.bumpedFiles.has(getFileHash(it)));
@@ -212,7 +211,7 @@ function isInverseOf(hashes: readonly CountedHash[], { ownTrace, direction }: La
   return mine.some(isLine) && mine.length === theirs.length && mine.every(isReverted);
 }
 
-/** True if none of the lines that the change added is left. */
+/** True if none of the lines that the change added remains. */
 export function isOverwritten(trace: Trace): boolean {
   const added = parseHashes(trace).filter((it) => isLine(it) && it.delta > 0);
   return added.length > 0 && added.every((it) => it.remaining <= 0);
@@ -224,13 +223,13 @@ export function markTraceUnknown(trace: Trace, reason: UnconfirmedReason | undef
   return keepFirstReason({ ...trace, ranges: undefined, hashes: formatHashes([unknownMarker]), content }, trace, reason);
 }
 
-/** A trace keeps the reason for which it first became unknown. */
+/** A trace keeps the reason why it first became unknown. */
 function keepFirstReason(after: Trace, before: Trace, reason: UnconfirmedReason | undefined): Trace {
   const first = before.content === "unknown" ? before.unknownReason : reason;
   return { ...after, unknownReason: after.content === "unknown" ? first : undefined };
 }
 
-/** Drops the hashes to save space. `content` stays as it is until the next landing that may concern the GitRepo. */
+/** Saves space. `content` stays as it is until the next landing that may affect the GitRepo. */
 export function dropTraceHashes(trace: Trace): Trace {
   return trace.content === "unknown"
     ? markTraceUnknown(trace, undefined)
@@ -260,7 +259,7 @@ function rebuildTrace(hashes: readonly CountedHash[], before: Trace): Trace {
   if (found === "whole") return { hashes: formatHashes(hashes), content: found, ranges: before.ranges };
   if (found === "undone" || before.content === "whole" || before.content === "partial")
     return { ...before, hashes: formatHashes(hashes), content: found };
-  // A change that was undone counts again only if its own lines come back. A newer value in their place does not count.
+  // An undone change counts again only if its own lines come back. A newer value at their position does not count.
   const isPartlyBack = hashes.some((it) => isLine(it) && it.delta > 0 && it.remaining > 0);
   return { ...before, hashes: formatHashes(hashes), content: isPartlyBack ? "unknown" : before.content };
 }
@@ -286,7 +285,7 @@ function isLine({ key }: CountedHash): boolean {
   return key.length > shortHashLength;
 }
 
-/** `KEY,MADE` for each hash, and `KEY,MADE,LEFT` once the two differ. */
+/** `KEY,DELTA` for each hash, and `KEY,DELTA,REMAINING` once the two differ. */
 function formatHashes(hashes: readonly CountedHash[]): string {
   return hashes
     .map(({ key, delta, remaining }) => (remaining === delta ? `${key},${delta}` : `${key},${delta},${remaining}`))

@@ -23,11 +23,13 @@ import { mayHaveBeenDisabled } from "./unhealthy-bundles.ts";
 import { markEntryLost, hasLostClusters } from "./changed-clusters.ts";
 
 export interface SuccessSnapshot extends TargetSnapshot {
-  /** How Fleet came from `commit` to the successful commit; undefined if Fleet has moved on since, so that this is no news. */
+  /**
+   * How Fleet moved from `commit` to the successful commit; undefined if Fleet has moved on since, so that it is not reported.
+   */
   readonly getRollbackFrom: (commit: string) => RollbackInfo | undefined;
   /** Absent if Fleet has moved on to another commit since. */
   readonly targetBundles?: TargetBundles | undefined;
-  /** Set if each entry is judged by its own bundles, and not by the whole GitRepo. */
+  /** Set if each entry is evaluated by its own bundles, and not by the whole GitRepo. */
   readonly isByBundle?: boolean;
   /** Set if only some bundles of the GitRepo are healthy. Returns true for an entry whose bundles are all among them. */
   readonly hasSettled?: ((entry: Entry) => boolean) | undefined;
@@ -37,8 +39,8 @@ export interface SuccessSnapshot extends TargetSnapshot {
 type StatusUpdate = Omit<EntryState, keyof TargetSnapshot>;
 
 /**
- * Updates the states that need no outcome: an undone change becomes "reverted", and a change that returns is open again. `runs`
- * returns true for an entry that is about to get a success.
+ * Applies the transitions that need no outcome: an undone change becomes "reverted", and a change that returns is reopened.
+ * `willSucceed` returns true for an entry that is about to get a success.
  */
 export function applyRevertsAndReturns(
   ledger: Ledger,
@@ -53,7 +55,7 @@ export function applyRevertsAndReturns(
       return status === "reverted"
         ? entry
         : setEntryState(entry, { ...snapshot, ...getRevertedStatus(entry), isRevertPending: true }, version);
-    // A later change that repeats only some lines of a reverted one is a change of its own.
+    // A later change that repeats only some lines of a reverted change is a separate change.
     const hadLostLines =
       status === "changed" || status === "unconfirmed" || status === "reverted" || entry.state.changedSince !== undefined;
     const isWholeAgain = entry.content === "whole" && hadLostLines;
@@ -69,8 +71,9 @@ export function applyRevertsAndReturns(
 }
 
 /**
- * True if the change has failed, its revert was deployed, and a newer landing that has no success yet has brought its lines back. That landing
- * is responsible for the rollout, so the change stays "reverted" until its lines run. A rollback of the revert has no such landing.
+ * True if the change failed, its revert was deployed, and a newer landing without a success yet has restored its lines. That
+ * landing is responsible for the rollout, so the change stays "reverted" until its lines run. A rollback of the revert has no
+ * such landing.
  */
 function isRestoredByAnother(entry: Entry, { entries }: Ledger): boolean {
   const { status, hasFailed, isRevertPending } = entry.state;
@@ -83,7 +86,7 @@ function isRestoredByAnother(entry: Entry, { entries }: Ledger): boolean {
 
 /**
  * True if the change ran, was rolled back, and has returned with its lines overwritten. It cannot affect this rollout, so it is
- * not opened again, and only waits for a success.
+ * not reopened, and only waits for a success.
  */
 function hasReturnedOverwritten(entry: Entry): boolean {
   return entry.state.status === "rolledBack" && isEditedAfterRunning(entry) && isOverwritten(entry);
@@ -109,10 +112,10 @@ export function applySuccess(before: Ledger, success: SuccessSnapshot, numberPre
     const bundles = getEntryBundles(entry);
     const counts = isByBundle && bundles !== undefined ? targetBundles?.countClusters(bundles, entry.places) : undefined;
     if (counts === undefined) return snapshot;
-    // The counts are about Fleet's commit, which a failed Job has kept from the clusters.
+    // The counts refer to Fleet's commit, which has not reached the clusters because its Job failed.
     if (bundles?.some((it) => targetBundles?.byName.get(it)?.isHealthyAfterJobFailure))
       return withAllClustersReady(createTargetSnapshot(counts, snapshot));
-    // A removed app has no clusters to count, and the trouble of other apps must not count against its removal.
+    // A removed app has no clusters to count, and the problems of other apps must not count against its removal.
     return counts.total === 0 ? withAllClustersReady(snapshot) : createTargetSnapshot(counts, snapshot);
   };
   const computeUpdate = (entry: Entry): StatusUpdate | undefined => {
@@ -150,14 +153,14 @@ function hasChangedNothing(entry: Entry, isByBundle: boolean): boolean {
   return (entry.impact !== "own" || (isByBundle && changesNoBundle(entry))) && !isEntryUndone(entry);
 }
 
-/** True for a success that left out offline clusters, or that had no cluster at all. */
+/** True for a success that excluded offline clusters, or that had no cluster at all. */
 function isIncompleteSuccess(state: EntryState): boolean {
   return isEntrySuccessful(state) && (state.offline !== undefined || state.total === 0);
 }
 
 /**
- * Notes once on a deployed pull request that a later landing has changed its lines. It stays "deployed". A version bump is not
- * noted: one follows nearly every release, and each would cost an edit of a comment.
+ * Records once on a deployed pull request that a later landing has changed its lines. It stays "deployed". A version bump is not
+ * recorded: one follows nearly every release, and each would cost a comment edit.
  */
 export function recordLaterEdits(ledger: Ledger, hasSettled: SuccessSnapshot["hasSettled"], numberPrefix: string): Ledger {
   return mapEntries(ledger, (entry) => {
@@ -181,12 +184,14 @@ export function createTargetSnapshot(
   return { commit, ms, ready, total, ...(count > 0 && { offline: { count, names } }) };
 }
 
-/** The moment as if every cluster that is not offline were ready. */
+/** Counts every cluster that is not offline as ready. */
 export function withAllClustersReady(snapshot: TargetSnapshot): TargetSnapshot {
   return { ...snapshot, ready: snapshot.total - (snapshot.offline?.count ?? 0) };
 }
 
-/** Keeps the states that entries got with this commit from being reported: the receiver has them, or did not ask for them. */
+/**
+ * Prevents reports of the states that entries got with this commit: the receiver already has them, or is not subscribed to them.
+ */
 export function suppressEntryUpdates(ledger: Ledger, { commit, isFilteredOut }: Pick<Entry, "commit" | "isFilteredOut">): Ledger {
   return mapEntries(ledger, (it) => {
     if (it.state.commit !== commit || it.state.status === "open" || it.version === 0) return it;
@@ -206,7 +211,7 @@ function getRunningStatus(entry: Entry, { entries, arriving, numberPrefix }: Suc
   const laterEntries = entry.state.hasFailed === true ? arriving.slice(arriving.indexOf(entry) + 1) : [];
   const fixes = laterEntries.filter((it) => it.state.status === "open" && sharesBundle(it, entry));
   const fix = fixes.findLast(isCertainCause) ?? fixes.at(-1);
-  // An entry that changes no bundle gets here only if the whole GitRepo is judged. Other entries then caused the outcome.
+  // An entry that changes no bundle gets here only if the whole GitRepo is evaluated. Other entries then caused the outcome.
   const isSharing = (it: Entry) =>
     changesNoBundle(entry) ? !changesNoBundle(it) : !isCertainCause(entry) && sharesBundle(it, entry);
   const together = arriving.filter((it) => it.introducedBy === entry.introducedBy && isSharing(it));
@@ -217,7 +222,7 @@ function getRunningStatus(entry: Entry, { entries, arriving, numberPrefix }: Suc
   };
 }
 
-/** True if the change was deployed before it failed, and no other change has since come for the apps that were in trouble. */
+/** True if the change was deployed before it failed, and no other change has since arrived for the apps that were unhealthy. */
 function hasRecoveredByItself(entry: Entry, entries: readonly Entry[]): boolean {
   const { state, unhealthyBundles } = entry;
   if (state.status !== "failed" || state.wasDeployed !== true) return false;
@@ -232,8 +237,8 @@ function hasRecoveredByItself(entry: Entry, entries: readonly Entry[]): boolean 
 }
 
 /**
- * The state of a change that is not whole at the success. If all its lines are gone but it never failed, it is "unconfirmed": the
- * lines may have been moved or tuned, or the removed lines may be equal lines of another YAML key.
+ * The status of a change that has lost lines by the time of the success. If all its lines are gone but it never failed, it is
+ * "unconfirmed": the lines may have been moved or adjusted, or the removed lines may be equal lines of another YAML key.
  */
 function getLostLinesStatus(entry: Entry): StatusUpdate {
   const { content, changedBy } = entry;
@@ -256,8 +261,8 @@ function getRevertedStatus({ changedBy, state }: Entry): StatusUpdate {
 }
 
 /**
- * True if the entry was seen to leave this target alone, so that its revert or rollback does not matter here. That was never seen
- * of an entry that came and went with the same commit.
+ * True if the entry is known not to affect this target, so its revert or rollback does not matter here. That is never known for
+ * an entry that was added and removed within the same commit of Fleet.
  */
 function isForOtherTargets(entry: Entry, { commit }: TargetSnapshot): boolean {
   const { state, impact, introducedBy, isEvaluatedInGroup } = entry;
@@ -267,18 +272,21 @@ function isForOtherTargets(entry: Entry, { commit }: TargetSnapshot): boolean {
   return isWaiting && introducedBy !== commit && (impact === "none" || changesNoBundle(entry));
 }
 
-/** A revert must be the exact inverse, unless the change has failed: line counts cannot tell a revert from an edit or a move. */
+/**
+ * A revert must be the exact inverse, unless the change has failed: line counts cannot distinguish a revert from an edit or a
+ * move.
+ */
 function isReverted(entry: Entry): boolean {
   const { loss, state, location } = entry;
-  // A landing in another app's folder stays open, so that `assignImpacts` can still clear it when a later commit explains the
+  // A landing in another app's folder stays open, so that `assignImpacts` can still rule it out when a later commit explains the
   // ids.
   if (state.status === "open" && !mayAffectGitRepo(location)) return false;
   return isEntryUndone(entry) && (loss === "inverse" || (state.hasFailed === true && loss !== "overwrite"));
 }
 
 /**
- * True if a cluster that the success `earlier` left out is back. The list of offline clusters may be cut, so a cluster whose name
- * sorts after the list's end is not known to be back.
+ * True if a cluster that the `earlier` success excluded is back. The list of offline clusters may be truncated, so a cluster
+ * whose name sorts after the list's end is not known to be back.
  */
 function hasClusterReturned(
   earlier: TargetSnapshot,
@@ -300,7 +308,7 @@ export function listOtherEntryNames(entry: Entry, others: readonly Entry[], numb
   return otherNames.length === 0 ? undefined : otherNames;
 }
 
-/** Gives the entry a state that is to be reported, and drops the notes on trouble that this state ends. */
+/** Gives the entry a state that is to be reported, and clears the problem records that this state resolves. */
 export function setEntryState(entry: Entry, state: EntryState, version: number): Entry {
   const next = {
     ...entry,

@@ -3,13 +3,13 @@ import type { Entry } from "./entry.ts";
 import { type Ledger, isRollbackPending, isEntryOpen } from "./ledger.ts";
 import { countTraceHashes, dropTraceHashes } from "./trace.ts";
 
-/** A revert is noticed only for this many of the newest landings, and only for `tracedMs` after a change ran. */
+/** A revert is detected only for this many of the newest landings, and only for `tracedMs` after a change ran. */
 export const tracedEntriesMax = 30;
 export const tracedMs = 7 * 86_400_000;
 /** The limit for all entries of a ledger together. A hash takes about 11 bytes. */
 const ledgerHashesMax = 600;
 /**
- * The limit for landings that changed neither the target nor its folders. Their entries only fill the folded section of a
+ * The limit for landings that changed neither the target nor its folders. Their entries only fill the collapsed section of a
  * comment, and a rollback does not affect them.
  */
 const unrelatedEntriesMax = 10;
@@ -22,7 +22,7 @@ interface TrimOptions {
   readonly keepsReported: boolean;
 }
 
-/** Forgets the oldest hashes and entries, so that a ledger has the same size after years. */
+/** Drops the oldest hashes and entries, so that the size of a ledger stays bounded. */
 export function trimLedger(ledger: Ledger, { now, reportedVersion, keepsReported }: TrimOptions): Ledger {
   const kept: Entry[] = [];
   const counts = { traced: 0, hashes: 0, unrelated: 0, pushes: 0, pullRequests: 0 };
@@ -40,15 +40,14 @@ export function trimLedger(ledger: Ledger, { now, reportedVersion, keepsReported
   return { ...ledger, entries: kept.reverse() };
 }
 
-/** True if the receiver still has to get a report about the entry. */
 function needsReport(entry: Entry, reportedVersion: number): boolean {
   const { state, version } = entry;
-  // A landing that Fleet has left becomes "rolledBack" only with the next success.
+  // A landing that is no longer in Fleet's commit becomes "rolledBack" only with the next success.
   const awaitsRollback = isRollbackPending(entry) && state.status !== "unchanged";
   return isEntryOpen(state) || version > reportedVersion || awaitsRollback;
 }
 
-/** The entry without its hashes. A list of several bundles is dropped too, unless it is still needed. */
+/** Drops the entry's hashes. A list of several bundles is dropped too, unless it is still needed. */
 function compactEntry(entry: Entry, { needsBundles }: { readonly needsBundles: boolean }): Entry {
   const keepsBundles = needsBundles || (entry.bundles?.length ?? 0) <= 1;
   return {

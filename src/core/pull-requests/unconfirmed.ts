@@ -1,6 +1,6 @@
 /**
- * Why a change is "Not confirmed", as every output explains it. A sentence must be true for all causes that share its reason, and
- * fit into a commit status after that label.
+ * Why a change is "Not confirmed", in the text that every output uses. Each sentence must be true for all causes that share its
+ * reason, and must fit into a commit status after that label.
  */
 const explanations = {
   linesChanged: "a later change modified the same lines or files and may have removed this change",

@@ -14,12 +14,12 @@ import { getPreviousDigest } from "./match-bundles.ts";
 import { isOverwritten } from "./trace.ts";
 import { areChangedClustersHealthy } from "./changed-clusters.ts";
 
-// A change that was in trouble needs evidence to turn green: its lines must be there, and must not have been switched off.
+// A change that was unhealthy needs evidence to succeed: its lines must be present, and must not have been disabled.
 
-/** An entry keeps at most this many troubled bundles. */
+/** The limit for each entry. */
 const unhealthyBundlesMax = 10;
 
-/** Notes each unhealthy bundle on the open entries that changed it. The entries keep their versions, so this is no news. */
+/** Records each unhealthy bundle on the open entries that changed it. The entries keep their versions, so nothing is reported. */
 export function recordUnhealthyBundles(ledger: Ledger, { byName }: TargetBundles, numberPrefix: string): Ledger {
   const unhealthy = [...byName.values()].filter((it) => it.problem !== undefined);
   if (unhealthy.length === 0) return ledger;
@@ -34,15 +34,15 @@ export function recordUnhealthyBundles(ledger: Ledger, { byName }: TargetBundles
   return mapEntries(ledger, (entry) => {
     const { state, bundles, impact, unhealthyBundles: recorded = [] } = entry;
     if (!isEntryOpen(state) || impact !== "own" || isEntryAbsent(entry)) return entry;
-    // The clusters do not have the lines of such a change, so it cannot be the cause of their trouble.
+    // The clusters do not have the lines of such a change, so it cannot be the cause of their problem.
     if (isOverwritten(entry) || (state.jobError !== undefined && bundles === undefined)) return entry;
     const isOwn = (it: TargetBundle) =>
       bundles?.includes(it.facts.name) ?? (byName.size === 1 || it.problem?.isPreexisting === false);
     const found = unhealthy.filter(
       (it) => isOwn(it) && !areChangedClustersHealthy(entry, it) && recorded.every(({ name }) => name !== it.facts.name),
     );
-    // A revert is meant to restore the bundle's former digest, so that digest is no sign that the revert was switched off. Nor is
-    // the digest from before a rollback, with which the entry has run.
+    // A revert is meant to restore the bundle's previous digest, so that digest does not indicate that the revert was disabled.
+    // The same applies to the digest from before a rollback, with which the entry has run.
     const isUndoing = () => isRevertEntry(entry, ledger, numberPrefix) || mayLoseFixInRollback(entry, ledger);
     const added = found
       .slice(0, unhealthyBundlesMax - recorded.length)
@@ -53,7 +53,7 @@ export function recordUnhealthyBundles(ledger: Ledger, { byName }: TargetBundles
   });
 }
 
-/** True if the change first ran with a later one of the same app, which Fleet now takes back. */
+/** True if the change first ran together with a later change of the same app, which Fleet is now rolling back. */
 export function mayLoseFixInRollback(entry: Entry, { entries }: Ledger): boolean {
   // The time is 0 for a change that ran before the ledger began.
   const { ms = 0 } = entry.firstSuccess ?? {};
@@ -65,7 +65,7 @@ export function mayLoseFixInRollback(entry: Entry, { entries }: Ledger): boolean
   );
 }
 
-/** True if the entry's lines would make it a success, although a later change may have kept it from running. */
+/** True if the entry's lines would make it a success, although a later change may have prevented it from running. */
 export function mayHaveBeenDisabled(entry: Entry, ledger: Ledger, targetBundles: TargetBundles): boolean {
   const { content, state } = entry;
   const wouldPass = content === "whole" || (content === "partial" && state.hasFailed !== true);
@@ -85,7 +85,7 @@ function isBundleRemovedLater(entry: Entry, { entries }: Ledger, { byName }: Tar
   );
 }
 
-/** True if a bundle that was in trouble with the change is gone, has lost resources, or is as it was before. */
+/** True if a bundle that was unhealthy with the change is gone, has lost resources, or has its previous digest again. */
 function mayHideProblem({ unhealthyBundles = [] }: Entry, { byName }: TargetBundles): boolean {
   return unhealthyBundles.some(({ name, cluster, resourceCount, formerDigest }) => {
     const bundle = byName.get(name);
@@ -102,8 +102,8 @@ function countResources(cluster: string, bundle: TargetBundle): number | undefin
 }
 
 /**
- * Sets `hasFailed` on the suspects of a rollout that was in trouble while the git host could not be asked. Fleet has a newer
- * commit by now, so nothing is reported, but the entries need evidence to turn green. `onlyCommits` is as in `Trouble`.
+ * Sets `hasFailed` on the suspects of a rollout that was unhealthy while the git host was unavailable. Fleet has a newer commit
+ * by now, so nothing is reported, but the entries need evidence to succeed. `onlyCommits` is as in `FailureSnapshot`.
  */
 export function markUnreportedFailure(ledger: Ledger, onlyCommits: ReadonlySet<string> | undefined): Ledger {
   return mapEntries(ledger, (it) => {

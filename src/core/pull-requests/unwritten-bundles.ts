@@ -5,14 +5,14 @@ import { findBundlesContainingFiles, listFleetYamlFolders, listEnclosingFolders,
 import { mayAffectGitRepo } from "./folders.ts";
 import type { Entry } from "./entry.ts";
 
-// Which of a landing's bundles has a failed Job not written, and which of them could it not read?
+// Finds the bundles of a landing that a failed Job has not written, and those that it could not read.
 
-/** What has made the rollout's Job fail; empty unless it has failed. */
+/** Empty unless the rollout's Job has failed. */
 export function listJobErrors({ failure }: Rollout): readonly JobError[] {
   return failure?.kind === "job" ? parseJobErrors(failure.message) : [];
 }
 
-/** The bundles of the folders that the Job's error names. */
+/** The bundles of the folders that the Job's error mentions. */
 export function listBundlesInJobError(rollout: Rollout): readonly string[] {
   return [
     ...new Set(
@@ -27,14 +27,14 @@ export function hasFilesIn(folder: string, { pendingMatch }: Entry): boolean {
   return pendingMatch?.folders.some((it) => listEnclosingFolders(it).includes(folder)) === true;
 }
 
-/** The folders that the Job's error names, and in which the entry has files. */
+/** The folders that the Job's error mentions, and in which the entry has files. */
 export function listEntryFoldersInJobError(entry: Entry, rollout: Rollout): readonly string[] {
   return listJobErrors(rollout).flatMap(({ folder }) => (folder !== undefined && hasFilesIn(folder, entry) ? folder : []));
 }
 
 /**
- * The bundles that may have the entry's files, and that a partly successful Job has not written. The list can be empty, because a
- * file outside all bundles may belong to a folder without a Bundle. undefined if Fleet has applied all of the entry.
+ * The bundles that may contain the entry's files, and that a partly successful Job has not written. The list can be empty,
+ * because a file outside all bundles may belong to a folder without a Bundle. undefined if Fleet has applied the whole entry.
  */
 export function findUnwrittenBundles(entry: Entry, rollout: Rollout): readonly string[] | undefined {
   const { gitRepo, targetBundles, failure } = rollout;
@@ -53,7 +53,7 @@ export function findUnwrittenBundles(entry: Entry, rollout: Rollout): readonly s
   return isBlocked ? [...new Set(own)] : undefined;
 }
 
-/** The bundles of a failed entry that Fleet cannot read, as far as the error and the files tell. */
+/** The bundles of a failed entry that Fleet cannot read, as far as the error and the files show. */
 export function findEntryUnreadableBundles(entry: Entry, rollout: Rollout): readonly string[] {
   const isFleetYamlError = listJobErrors(rollout).some((it) => it.cause === "fleetYaml");
   const folders = [listEntryFoldersInJobError(entry, rollout), isFleetYamlError ? listFleetYamlFolders(entry) : []].find(
@@ -63,7 +63,9 @@ export function findEntryUnreadableBundles(entry: Entry, rollout: Rollout): read
   return findBundlesContainingFiles(entry, rollout) ?? listBundlesInJobError(rollout);
 }
 
-/** The bundles that Fleet cannot read. Without `culprits`, the error names them, or they are those that the Job has skipped. */
+/**
+ * The bundles that Fleet cannot read: those of the `culprits`, or else those in the error, or else those that the Job skipped.
+ */
 export function findUnreadableBundles(culprits: readonly Entry[], rollout: Rollout): readonly string[] {
   const skipped = [...(rollout.targetBundles?.byName ?? [])].flatMap(([name, it]) => (it.isSkipped ? name : []));
   const byLikelihood = [

@@ -4,15 +4,15 @@ import type { TagEdits } from "../git/tag-edits.ts";
 import { type FileLocator, getParentFolder, isFleetYaml, mayAffectGitRepo } from "./folders.ts";
 import type { BundlePart } from "../verdict/stage.ts";
 
-/*
- * Fleet keeps the Helm values of fleet.yaml in a Secret, so an image's tag in them is seen only in the diff that sets it. This file
- * sums up those diffs, and bundle-tags.ts finds the clusters that they are for.
+/**
+ * Fleet keeps the Helm values of fleet.yaml in a Secret, so an image tag in them is visible only in the diff that sets it. This
+ * file accumulates those diffs, and bundle-tags.ts finds the clusters that they apply to.
  */
 
 export interface ValueTags {
   /** The target's tags at the last success before the ledger's commit. */
   readonly before: readonly BundleTags[];
-  /** The sum of the diffs since then. */
+  /** The combined diffs since then. */
   readonly edits: ValueEdits;
   /** The target's tags at the success of the ledger's commit. Absent until then. */
   readonly ran?: readonly BundleTags[] | undefined;
@@ -20,7 +20,7 @@ export interface ValueTags {
 
 export interface BundleTags extends TaggedOptions {
   readonly name: string;
-  /** One for each of `BundleFacts.parts`. `tags` then has the tags that all of them have. */
+  /** One for each of `BundleFacts.parts`. `tags` then has the tags that all of them share. */
   readonly parts?: readonly (BundlePart & TaggedOptions)[] | undefined;
 }
 

@@ -17,11 +17,11 @@ import { WakeTimer } from "../verdict/wake-timer.ts";
 interface ClusterChange {
   readonly before: FleetRecord | undefined;
   readonly change: RecordChange;
-  /** True if it is only a punctual check-in. */
+  /** True if the change is only an on-time check-in. */
   readonly isRoutine: boolean;
 }
 
-/** Notes a check-in or a deletion. Call this before the inventory gets the change. A routine check-in costs O(1). */
+/** Records a check-in or a deletion. Call this before the change is applied to the inventory. A routine check-in costs O(1). */
 export function recordClusterChange(state: CoreState, { before, change, isRoutine }: ClusterChange, now: number): void {
   const { clusterWatch } = state;
   if (!isRoutine || clusterWatch.late.has(before?.uid ?? "")) scheduleClusterCheck(state);
@@ -39,7 +39,9 @@ function isRegistered({ deleting }: ClusterRecord): boolean {
   return deleting !== true;
 }
 
-/** Finds the silent clusters, and passes them to their streams and to the gauge. Costs O(clusters × rules that ask). */
+/**
+ * Finds the offline clusters, and passes them to their streams and to the gauge. Costs O(clusters × rules with cluster events).
+ */
 export function checkClusters(state: CoreState, now: number): DeliveryEffect[] {
   const { clusterWatch, inventory, watched } = state;
   if (clusterWatch.dueMs > now) return [];

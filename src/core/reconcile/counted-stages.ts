@@ -6,13 +6,13 @@ import { buildStageFields } from "../message/stage-data.ts";
 import type { Rule } from "../notification/rule.ts";
 import type { Stage } from "../verdict/stage.ts";
 
-/** `when` is asked once for each rule and stage. A `StageResolver` gives all clusters of a stage the same object. */
+/** `when` is evaluated once for each rule and stage. A `StageResolver` returns the same object for all clusters of a stage. */
 const resultsByRule = new WeakMap<Rule, WeakMap<Stage, boolean>>();
 
 /**
- * Returns a test for the stages whose clusters count for a rule's rollouts; undefined if all count. That is so without a filter
- * on the stage, and if the filter refuses all `stages`: it then refuses each message too. The events of apps need no such test,
- * because they have a record for each stage.
+ * Returns a predicate for the stages whose clusters count for a rule's rollouts; undefined if all count. All count if there is no
+ * filter on the stage, or if the filter rejects all `stages`: it then rejects each message too. App events need no such
+ * predicate, because they have a record for each stage.
  */
 export function createStageFilter(rule: Rule, stages: readonly Stage[]): ((stage: Stage) => boolean) | undefined {
   if (stages.length < 2 || !filterReadsStage(rule) || hasOnlyAppEvents(rule) || isGroupingRule(rule) || isHistoryRule(rule))

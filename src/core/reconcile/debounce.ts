@@ -6,11 +6,13 @@ import type { CoreState } from "../state/core-state.ts";
 // Fleet relabels every Bundle and BundleDeployment for each commit, one by one. A verdict reads them all, so a verdict for each
 // change would make a commit's cost grow with the square of the apps.
 
-/** A GitRepo with fewer bundles is judged at each change. */
+/** A GitRepo with fewer bundles is evaluated at each change. */
 const bundlesMin = 10;
 /** The pause between two verdicts grows by this for each bundle of the GitRepo. */
 const pauseForBundleMs = 20;
-/** The longest pause, and so the longest delay of an outcome. Deadlines and changes of other objects are judged at once. */
+/**
+ * The longest pause, and so the longest delay of an outcome. Deadlines and changes of other objects are evaluated immediately.
+ */
 const pauseMaxMs = 1_000;
 
 /** A change of a Bundle or a BundleDeployment of the GitRepo `uid`. */
@@ -54,7 +56,8 @@ function getRelabellingKey(uid: string, namespace: string): string {
 }
 
 /**
- * Adds each GitRepo and group whose timer is due to `toEvaluate`. Relabelling timers are deleted; the verdict resets the others.
+ * Adds each GitRepo and group whose timer is due to `toEvaluate`. Relabelling timers are deleted; the evaluation resets the
+ * others.
  */
 export function processDueWakes({ wakes, toEvaluate }: CoreState, now: number): void {
   for (const key of wakes.listDue(now)) {

@@ -32,14 +32,14 @@ import { updateMutedAlerts } from "./update-muted-alerts.ts";
 import { reportRollout } from "../reports/report.ts";
 
 /**
- * The pause between two verdicts on a GitRepo, for each full hundred of its BundleDeployments: 50 ms for 1,000 clusters. A
- * verdict on 1,000 clusters takes some 7 ms, so a GitRepo whose clusters keep changing takes a seventh of the time at most.
+ * The pause between two evaluations of a GitRepo, for each full hundred of its BundleDeployments: 50 ms for 1,000 clusters.
+ * Evaluating 1,000 clusters takes about 7 ms, so a GitRepo whose clusters keep changing uses at most a seventh of the time.
  */
 const evaluationPauseMs = 5;
 
 /**
- * Judges one touched GitRepo and passes the result to its streams. Costs O(its objects + its rules). The pause between two
- * judgements grows with its BundleDeployments, so that a burst over 25,000 clusters is not judged at every change.
+ * Evaluates one changed GitRepo and passes the result to its streams. Costs O(its objects + its rules). The pause between two
+ * evaluations grows with its BundleDeployments, so that a burst over 25,000 clusters is not evaluated at every change.
  */
 export function decideGitRepo(state: CoreState, uid: string, now: number): CoreEffect[] {
   const observed = state.inventory.view(uid);
@@ -105,9 +105,9 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
   const members = grouped.map((it, index) => ({ ...it, memory: index === 0 ? memoryToStore : "" }));
   updateGroupMember(state, gitRepo, members);
   const events = reportOtherEvents(state, { view, memory, rules, evaluator }, now);
-  // The verdicts on the stages take as long again, so the next pause begins later.
+  // Evaluating the stages takes as long again, so the next pause begins later.
   if (evaluator.hasEvaluatedStages) state.evaluatedMs.set(uid, now + getPauseMs(observed));
-  // Everything due was just judged. Wake strictly later, or the loop would never rest.
+  // Everything due was just evaluated. Wake strictly later, or the loop would spin.
   state.wakes.set(
     uid,
     Math.max(Math.min(wakeAtMs, evaluator.wakeAtMs, gaugeWakeAtMs, absenceWakeAtMs, events.wakeAtMs), now + 1),
@@ -115,7 +115,7 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
   return [...effects, ...events.effects];
 }
 
-/** Brings the GitRepo's memory up to date. The view that is returned has the names of the apps. */
+/** Updates the GitRepo's memory. The returned view includes the app names. */
 export function updateGitRepoMemory(
   state: CoreState,
   observed: GitRepoView,
@@ -132,7 +132,7 @@ function getPauseMs({ bundleDeployments }: GitRepoView): number {
   return Math.floor(bundleDeployments.size / 100) * evaluationPauseMs;
 }
 
-/** The GitRepo's rules, apart from the muted ones. Histories come last, because they show what the gates have found. */
+/** The GitRepo's active rules and its muted rules. Histories come last, because they show the results of the gates. */
 function listOrderedRules(state: CoreState, view: GitRepoView): { rules: readonly Rule[]; muted: readonly Rule[] } {
   const { gitRepo } = view;
   const all = splitHistoriesByStage(state, view, resolveGitRepoRules(state, gitRepo));

@@ -16,7 +16,7 @@ import { startWaitingForGit } from "../delivery/stream/blockers.ts";
 import { reportGroup } from "../reports/report.ts";
 
 /**
- * Passes the verdicts on a group's GitRepos to the group's streams. Called once for all members that changed in a turn. Costs
+ * Passes the verdicts on a group's GitRepos to the group's streams. Called once for all members that changed in a step. Costs
  * O(members × rules).
  */
 export function decideGroup(state: CoreState, uid: string, now: number): CoreEffect[] {
@@ -62,7 +62,7 @@ function reconcileGroupStream(
   const { effects, isReportDue, wakeAtMs } = reportGroup(state, { rule, rollout, memory, graph, isDeserted }, now);
   state.isReportDue ||= isReportDue;
   const stream = findGroupStream(state, { ...first, group });
-  // Keep the former members until the request in flight has ended.
+  // Keep the previous members until the request in flight has ended.
   if (isDeserted && stream?.head.phase === "sending") return { effects, wakeAtMs };
   if (stream !== undefined)
     attachGroupMembers(stream, {
@@ -90,8 +90,8 @@ function updateShownBy({ shownBy }: StreamState, evaluated: readonly EvaluatedMe
 }
 
 /**
- * Withdraws the waiting messages while the newest commit is unknown: they were made before a member showed another commit. The
- * group is judged again when the git host answers.
+ * Withdraws the queued messages while the newest commit is unknown: they were created before a member showed another commit. The
+ * group is evaluated again when the git host responds.
  */
 function withdrawGroupMessages(
   state: CoreState,

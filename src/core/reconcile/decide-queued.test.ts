@@ -10,7 +10,7 @@ const rolloutOf = (name: string) => {
   return modifiedRollout({ gitRepo: name, commit: shaOf(name), repo, clusters: ["c0"] });
 };
 
-/** Includes a GitRepo whose judgement throws. */
+/** Includes a GitRepo whose evaluation throws. */
 function unjudgeable(inputs: readonly CoreInput[]): CoreInput[] {
   return inputs.map((it) => {
     if (it.kind !== "fleet" || it.change.kind !== "put" || it.change.record.kind !== "GitRepo") return it;
@@ -23,7 +23,7 @@ function unjudgeable(inputs: readonly CoreInput[]): CoreInput[] {
   });
 }
 
-describe("a GitRepo that cannot be judged because of a bug", () => {
+describe("a GitRepo that cannot be evaluated because of a bug", () => {
   const noticed = (modified: "failure" | "ignore", generation: number): CoreInput => {
     const object = notification([{ name: "hook", webhook: { url: "https://hooks.example.com/a" } }], modified);
     return { kind: "notification", change: { kind: "put", object: { ...object, metadata: { ...object.metadata, generation } } } };
@@ -37,7 +37,7 @@ describe("a GitRepo that cannot be judged because of a bug", () => {
     expect(player.sent).toEqual([{ url: "https://hooks.example.com/a", gitRepo: "shop" }]);
   });
 
-  test("is named, with the place in our code, and judged again later", () => {
+  test("is logged with a stack trace, and evaluated again later", () => {
     const reason = expect.stringMatching(/^Error: a defect\n[^]*decide-git-repo/) as string;
     expect(defects().slice(0, 1)).toEqual([{ kind: "defect", gitRepo: "fleet-default/broken", reason }]);
     const { length } = defects();

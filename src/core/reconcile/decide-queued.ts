@@ -5,16 +5,16 @@ import { withdrawStaleMessages } from "../delivery/stream/withdraw.ts";
 import { decideGroup } from "./decide-group.ts";
 import { isGroupUid } from "../group/repository-group.ts";
 
-/** If judging a GitRepo throws, the GitRepo is judged again after this time, even if nothing changes. */
+/** If the evaluation of a GitRepo throws, it is retried after this time, even if nothing changes. */
 export const defectPauseMs = 300_000;
-/** One step judges GitRepos until their BundleDeployments add up to this: some 7 ms, besides the step's other work. */
+/** One step evaluates GitRepos until their BundleDeployments add up to this: about 7 ms, in addition to the step's other work. */
 export const decidedObjectsMax = 1_000;
-/** The fixed cost of judging a GitRepo, counted in BundleDeployments. */
+/** The fixed cost of evaluating a GitRepo, counted in BundleDeployments. */
 export const objectsInDecision = 50;
 
 /**
- * Judges the GitRepos in `toEvaluate` in order, up to the budget of one step. The budget is needed because a changed Notification
- * touches every GitRepo, and the Lease cannot be renewed during a step.
+ * Evaluates the GitRepos in `toEvaluate` in order, up to the budget of one step. The budget is needed because a changed
+ * Notification affects every GitRepo, and the Lease cannot be renewed during a step.
  */
 export function decideQueued(state: CoreState, now: number): CoreEffect[] {
   const effects: CoreEffect[] = [];
@@ -33,8 +33,8 @@ export function decideQueued(state: CoreState, now: number): CoreEffect[] {
 }
 
 /**
- * Skips a GitRepo that a bug of ours keeps from being judged, so that the others are still reported. A crash would not help: the
- * next process would find the same object. Withdraws the GitRepo's waiting messages, which may no longer be true.
+ * Skips a GitRepo whose evaluation hit a bug in Signalman, so that the others are still reported. A crash would not help: the
+ * next process would find the same object. Withdraws the GitRepo's queued messages, which may no longer be true.
  */
 function skipAfterDefect(state: CoreState, { uid, error }: { uid: string; error: unknown }, now: number): CoreEffect[] {
   state.wakes.set(uid, now + defectPauseMs);

@@ -9,8 +9,9 @@ import { type RolloutMemory, recordAbsences } from "../verdict/tracking/memory.t
 import { updateMemory } from "../verdict/tracking/track.ts";
 import { listUnsyncedBundles } from "../verdict/ready-rule/check-applied.ts";
 
-// Fleet deletes a GitRepo's Bundle only in a Job, or together with the GitRepo. Any other deletion is somebody's own doing, and
-// git still wants the Bundle. Its stand-ins (fleet/tombstones.ts) are in the inventory until it returns, or a later Job is done.
+// Fleet deletes a GitRepo's Bundle only in a Job, or together with the GitRepo. Any other deletion is manual, and git still
+// defines the Bundle. Its tombstones (`fleet/tombstones.ts`) stay in the inventory until it is recreated, or a later Job
+// completes.
 
 interface TrackedGitRepo {
   readonly inventory: Inventory;
@@ -20,9 +21,7 @@ interface TrackedGitRepo {
 
 type Deleted = Absences["deleted"][number];
 
-/**
- * Like `updateMemory`, with the stand-ins of Bundles that were deleted by hand. A command that has watched nothing has no `lost`.
- */
+/** Like `updateMemory`, with the tombstones of manually deleted Bundles. A CLI command that has no watch passes no `lost`. */
 export function trackWithTombstones(tracked: TrackedGitRepo, lost: LostObjects | undefined, now: number): void {
   const { view, memory } = tracked;
   const added = lost === undefined ? [] : findManualDeletions(tracked, lost);
@@ -41,12 +40,14 @@ export function trackWithTombstones(tracked: TrackedGitRepo, lost: LostObjects |
   updateMemory(memory, view, now);
 }
 
-/** Takes all stand-ins of a GitRepo that is gone out of the inventory. */
+/** Removes all tombstones of a deleted GitRepo from the inventory. */
 export function dropTombstones(inventory: Inventory, memory: RolloutMemory | undefined): void {
   for (const it of memory?.absences.deleted ?? []) for (const uid of listUids(it)) removeRecord(inventory, uid);
 }
 
-/** Fleet observes a forced sync before it makes the Job, so the commit can look applied for a moment. The Bundles show better. */
+/**
+ * Fleet observes a forced sync before it creates the Job, so the commit can briefly look applied. The Bundles are more reliable.
+ */
 function awaitsForcedSync(view: GitRepoView): boolean {
   return listUnsyncedBundles(view).some((it) => it.isTombstone !== true);
 }
@@ -72,12 +73,12 @@ function findManualDeletions({ view, memory }: TrackedGitRepo, lost: LostObjects
   });
 }
 
-/** The keys of the clusters that have lost all other bundles of the GitRepo with their labels or groups. */
+/** The keys of the clusters that have lost all other bundles of the GitRepo because their labels or groups changed. */
 function findUntargetedClusters(
   { view, memory: { absences } }: TrackedGitRepo,
   deleted: readonly Deleted[],
 ): ReadonlySet<string> {
-  // If the watch of BundleDeployments is ahead, those that go with a deleted Bundle look untargeted for a moment.
+  // If the watch of BundleDeployments is ahead, those that are deleted with their Bundle briefly look untargeted.
   const deletionsMs = new Map(deleted.map((it) => [it.bundle.name, it.deletionMs]));
   const hasGoneWithLabel = ({ former, bundleName, sinceMs }: UntargetedBundle) =>
     former !== undefined && sinceMs < (deletionsMs.get(bundleName) ?? Infinity) - limits.watchLagMs;
@@ -89,7 +90,10 @@ function findUntargetedClusters(
   return untargeted;
 }
 
-/** The deleted Bundle on the clusters that still want it; nothing if there are none, or if Fleet has made the Bundle again. */
+/**
+ * Restricts the deleted Bundle to the clusters that should still have it. Empty if there are none, or if Fleet has recreated the
+ * Bundle.
+ */
 function filterStillMissing(deleted: Deleted, view: GitRepoView, untargeted: ReadonlySet<string>): readonly Deleted[] {
   const { name, uid } = deleted.bundle;
   const isBack = [...view.bundles.values()].some((it) => it.name === name && it.uid !== uid);
@@ -100,7 +104,9 @@ function filterStillMissing(deleted: Deleted, view: GitRepoView, untargeted: Rea
   return [deployments.length === deleted.deployments.length ? deleted : { ...deleted, deployments }];
 }
 
-/** Makes these the GitRepo's deleted Bundles. Their stand-ins are put again, because Fleet's last changes may have replaced them. */
+/**
+ * Sets the GitRepo's deleted Bundles. Their tombstones are inserted again, because Fleet's last changes may have replaced them.
+ */
 function syncTombstones({ inventory, view, memory }: TrackedGitRepo, deleted: readonly Deleted[]): void {
   const before = memory.absences.deleted;
   const kept = new Set(deleted.flatMap(listUids));

@@ -8,16 +8,16 @@ import type { CoreState } from "../state/core-state.ts";
 import { applyWorkloadReads } from "../workloads/apply-workload-reads.ts";
 import type { WorkloadResult, WorkloadRead } from "../workloads/workload-reads.ts";
 
-/** The pause after an answer about workloads, so that one verdict covers all answers that arrive together. */
+/** The pause after a workload read, so that one evaluation covers all results that arrive together. */
 const debounceMs = 250;
 
-/** `key` tells apart the ways in which the clusters are divided. */
+/** `key` identifies the partition of the clusters. */
 export type WorkloadExplainer = (
   evaluation: RolloutEvaluation,
   scope: Pick<Rule, "targets" | "target"> & { readonly key: string },
 ) => RolloutEvaluation;
 
-/** Returns a function that adds what the workloads show to a verdict, once for each target in this pass. */
+/** Returns a function that adds workload diagnostics to a verdict, once for each target in this evaluation. */
 export function createWorkloadExplainer(
   { workloads: reads, inventory, delivery }: CoreState,
   { view, rules }: { view: GitRepoView; rules: readonly Rule[] },

@@ -12,9 +12,9 @@ import { failureSeverities } from "../event-schema/app-data.ts";
 import type { GitRepoEvaluator } from "./git-repo-evaluator.ts";
 
 // The gauge of failing apps belongs to no destination, so no filter, typo or suspension can hide an app from it. Its alerts are
-// stored with the GitRepo's memory, so that the next Lease holder goes on with them.
+// stored with the GitRepo's memory, so that the next Lease holder continues them.
 
-/** Enough for some 2,000 alerts. If there are more, the next Lease holder begins with the apps that it sees failing. */
+/** Enough for about 2,000 alerts. If there are more, the next Lease holder starts from the apps that it observes failing. */
 const storedLengthMax = 32_768;
 
 const text = z.string();
@@ -80,7 +80,7 @@ function parseApps(packed: string): readonly FailingApp[] {
 
 export interface FailingApps {
   readonly apps: readonly (FailingApp & { readonly gitRepo: GitRepoRecord })[];
-  /** False until every GitRepo was judged. An app that is missing from the list may still fail then. */
+  /** False until every GitRepo was evaluated. Until then, an app that is missing from the list may still be failing. */
   readonly isComplete: boolean;
 }
 

@@ -43,6 +43,6 @@ test.each<[why: string, rollouts: readonly Rollout[], commits: readonly string[]
     [shows(old, "a"), shows("git@github.com:acme/old.git", "a", { isObserved: false })],
     ["a", "a"],
   ],
-])("a former repository's commit is not reported for the new repository, %s", (_, rollouts, commits) => {
+])("a previous repository's commit is not reported for the new repository, %s", (_, rollouts, commits) => {
   expect(reported(...rollouts)).toEqual(commits);
 });

@@ -6,7 +6,7 @@ import { withUnknownCommit } from "../verdict/empty-values.ts";
 
 /**
  * Hides the rollout's commit until it is known to belong to the GitRepo's current repository. After `spec.repo` changes, Fleet
- * shows the former repository's commit until the next poll, and may even make a Job for it (fleet-facts §1.5).
+ * shows the previous repository's commit until the next poll, and may even create a Job for it (fleet-facts §1.5).
  */
 export function hideForeignCommit(memory: RolloutMemory, rollout: Rollout): Rollout {
   const { shown } = memory;
@@ -15,7 +15,7 @@ export function hideForeignCommit(memory: RolloutMemory, rollout: Rollout): Roll
     recordShownCommit(memory, { commit: rollout.key.commit, repository });
     return rollout;
   }
-  // The repository is forgotten, so that the doubt lasts even if `spec.repo` is changed back.
+  // Clear the repository, so that the commit stays hidden even if `spec.repo` is changed back.
   if (shown !== null) recordShownCommit(memory, { ...shown, repository: null });
   return withUnknownCommit(rollout);
 }
@@ -24,7 +24,7 @@ export function hideForeignCommit(memory: RolloutMemory, rollout: Rollout): Roll
 function isOfCurrentRepository({ gitRepo, key, phase, wanted }: Rollout, shown: ShownCommit | null): boolean {
   // A ready rollout has confirmed its commit.
   if (phase === "ready") return true;
-  // Fleet does not observe a spec whose commit it refuses, but it has polled that commit.
+  // Fleet does not observe a spec whose commit it rejects, but it has polled that commit.
   const hasReadSpec = gitRepo.observedGeneration === gitRepo.generation || phase === "failed";
   // Both repositories may have the same commit. That one counts only if Fleet is known to want it.
   const isLeftOver = key.commit === shown?.commit && !wanted;

@@ -19,25 +19,24 @@ import { EvaluationCache } from "../verdict/clusters/evaluation-cache.ts";
 import { findOfflineAllowance } from "../state/offline-allowance.ts";
 
 interface GitRepoWithRules {
-  /** Its GitRepo has the names of its apps. */
+  /** Its GitRepo includes the app names. */
   readonly view: GitRepoView;
   readonly memory: RolloutMemory;
   /** Without rules, only the gauge of failing apps needs a verdict. The gauge alone causes no request to the git host. */
   readonly rules: readonly Rule[];
 }
 
-/** Which verdict a reader needs. */
 export interface VerdictRequest extends Pick<Rule, "targets" | "target"> {
-  /** False for a gate and for the gauge: nothing of them, not even a text, may depend on reading workloads. */
+  /** False for a gate and for the gauge: none of their output, not even a text, may depend on reading workloads. */
   readonly readsWorkloads: boolean;
   /** Set if only the clusters of some stages count. */
   readonly isCounted?: ((stage: Stage) => boolean) | undefined;
 }
 
-/** The target of the clusters that do not count. No name of a target has a line break. */
+/** The target of the clusters that do not count. No real target name contains a line break. */
 const uncounted = "\n";
 
-/** One pass over a GitRepo. It judges the GitRepo once for each way in which its readers divide the clusters. */
+/** Evaluates one GitRepo during one reconciliation, once for each partition of its clusters that a caller requests. */
 export class GitRepoEvaluator {
   /** The earliest time at which one of the verdicts that were read may change without a new input. */
   wakeAtMs = Infinity;
@@ -46,7 +45,7 @@ export class GitRepoEvaluator {
   readonly #now: number;
   readonly #explain: WorkloadExplainer;
   readonly #evaluations = new Map<string, ReadonlyMap<string, RolloutEvaluation>>();
-  /** By the key of the written targets. */
+  /** By the key of the configured targets. */
   readonly #shared = new Map<string, EvaluationCache>();
 
   constructor(state: CoreState, gitRepo: GitRepoWithRules, now: number) {
@@ -80,7 +79,7 @@ export class GitRepoEvaluator {
     return { ...found, rollout: { ...hideForeignCommit(this.#gitRepo.memory, found.rollout), target, stages } };
   }
 
-  /** True if the clusters were judged together, and also by their stages. */
+  /** True if the clusters were evaluated together, and also by stage. */
   get hasEvaluatedStages(): boolean {
     return this.#shared.size > 0 && this.#evaluations.size > 1;
   }
@@ -96,7 +95,7 @@ export class GitRepoEvaluator {
     const resolver = this.getResolver(targets);
     const matchTarget: TargetPartition["matchTarget"] = (deployment) =>
       targetMatcher.matchDeployment(configured, { deployment, inventory }, this.#now);
-    // A verdict on a target without clusters costs time, and nobody reads that of the unnamed target beside stages.
+    // A verdict on a target without clusters costs time, and the empty unnamed target is never read if there are stage targets.
     const isUnused = (name: string) => name === "" && configured !== targets && !resolver.needsUnnamedTarget;
     return {
       view,
@@ -135,7 +134,10 @@ export class GitRepoEvaluator {
     return readsWorkloads ? this.#explain(found, { targets, target, key }) : found;
   }
 
-  /** Stages have the settings of the unnamed target. So if that is the only written one, all its divisions share their work. */
+  /**
+   * Stages have the settings of the unnamed target. So if that is the only configured target, all its partitions share their
+   * work.
+   */
   #getShared({ configured, ...own }: TargetSet, { clusterStages }: StageResolver): EvaluationCache | undefined {
     const { key, targets } = configured ?? own;
     if (targets.length > 1 || clusterStages.length < 2) return undefined;
@@ -145,15 +147,15 @@ export class GitRepoEvaluator {
   }
 
   /**
-   * Judges with the branch's head from the host, which decides cases that Fleet's objects cannot (fleet-facts §1.3). The head is
-   * requested once the commit is applied (is-applied.ts), or if polls cannot confirm a rollback.
+   * Evaluates with the branch's head from the host, which decides cases that Fleet's objects cannot (fleet-facts §1.3). The head
+   * is requested once the commit is applied (is-applied.ts), or if polls cannot confirm a rollback.
    */
   #evaluatePartition(partition: TargetPartition, shared: EvaluationCache | undefined): ReadonlyMap<string, RolloutEvaluation> {
     const { view, memory, rules } = this.#gitRepo;
     const now = this.#now;
     const evaluations = evaluateTargets(partition, now, shared);
     const [first] = evaluations.values();
-    // The question is the same for all targets of the GitRepo.
+    // The query is the same for all targets of the GitRepo.
     const notBeforeMs = first?.wantsBranchHeadAfterMs ?? null;
     if (notBeforeMs === null || rules.length === 0) return evaluations;
     const { repo, branch } = view.gitRepo;
@@ -168,14 +170,16 @@ export class GitRepoEvaluator {
   }
 }
 
-/** Returns a test for the stages of a target in a set from `addStageTargets`; undefined if the target has all that it had. */
+/**
+ * Returns a predicate for the stages of a target in a set from `addStageTargets`; undefined if the target keeps all its stages.
+ */
 function createStageTargetFilter({ targets, target }: VerdictRequest): ((stage: Stage) => boolean) | undefined {
   const added = targets.configured === undefined ? [] : listStageTargets(targets);
   if (added.includes(target)) return (it) => getClusterStageName(it) === target;
   return target === "" && added.length > 0 ? (it) => !added.includes(getClusterStageName(it)) : undefined;
 }
 
-/** Moves the clusters that do not count out of the asked target. They are still judged, because Fleet counts them too. */
+/** Moves the clusters that do not count out of the requested target. They are still evaluated, because Fleet counts them too. */
 function excludeUncounted(partition: TargetPartition, { target, isCounted }: VerdictRequest): TargetPartition {
   const { targets, matchTarget, stageResolver: resolver } = partition;
   if (isCounted === undefined || resolver === undefined) return partition;
@@ -190,7 +194,7 @@ function excludeUncounted(partition: TargetPartition, { target, isCounted }: Ver
   };
 }
 
-/** A history that is not divided by stage still names the one stage that all its clusters give (stage-histories.ts). */
+/** A history that is not split by stage still names the one stage that all its clusters have (stage-histories.ts). */
 function applyOnlyStage(
   evaluation: RolloutEvaluation,
   { rule, resolver }: { rule: Rule; resolver: StageResolver },

@@ -14,16 +14,14 @@ import type { CoreState } from "../state/core-state.ts";
 import { isHistoryRule } from "../notification/resolving/context-conflicts.ts";
 
 /**
- * Whether a GitRepo has anything to report in one target, if a Notification divides its clusters.
- *
- * - occupied: it has clusters there, or a failure has taken its bundles from them. A GitRepo without any such target occupies the
- *   unnamed one once it has failed or is known to have no cluster, because that must be reported somewhere.
- * - vacant: it has no cluster there, and none is about to come. Its stream ends, and resumes when a cluster comes.
- * - unsettled: no cluster is seen, but Fleet is still working (bundles come and go with a commit). No message is queued or
+ * Whether a GitRepo has anything to report in one target, if a Notification partitions its clusters.
+ * - occupied: it has clusters there, or a failure has removed its bundles from them. A GitRepo without any such target occupies
+ *   the unnamed one once it has failed or is known to have no cluster, because that must be reported somewhere.
+ * - vacant: it has no cluster there, and none is expected. Its stream ends, and resumes when a cluster is added.
+ * - unsettled: no cluster is observed, but Fleet is still working (a commit creates and deletes bundles). No message is queued or
  *   withdrawn meanwhile.
- *
- * A commit may take the GitRepo off a target. Comments, histories and receivers of app events first get that as a success on 0
- * clusters (`isRemovalRollout`). For other destinations the target is vacant at once, because their success would read as a
+ * A commit may remove the GitRepo from a target. Comments, histories and receivers of app events first get that as a success on 0
+ * clusters (`isRemovalRollout`). For other destinations the target is vacant immediately, because their success would read as a
  * deployment.
  */
 export type Occupancy =
@@ -36,7 +34,7 @@ interface OccupancyInputs extends Pick<RolloutEvaluation, "rollout" | "listClust
   readonly partition: TargetPartition;
 }
 
-/** A cluster that has lost its label is in the unnamed target, until Fleet takes its bundles away a moment later. */
+/** A cluster that has lost its label is in the unnamed target, until Fleet removes its bundles shortly afterwards. */
 const leavingClusterMs = 30_000;
 
 export function computeOccupancy(state: CoreState, inputs: OccupancyInputs, now: number): Occupancy {
@@ -51,7 +49,7 @@ export function computeOccupancy(state: CoreState, inputs: OccupancyInputs, now:
   if (isKept(target)) return markFailedOn(findLostClusters(target, partition), rollout);
   const reasons = phase === "failed" ? [] : waitingFor.filter(({ code }) => code !== "NoTargets");
   if (reasons.some(({ code }) => reasonCodes[code].work !== "proof")) return { kind: "unsettled" };
-  // The histories of its former stages show that the GitRepo has left them.
+  // The histories of its previous stages show that the GitRepo has left them.
   const isShownAsRemoved = isHistoryRule(rule) && phase !== "failed" && partition.memory.absences.untargeted.length > 0;
   const isNowhere = partition.view.bundleDeployments.size === 0 && !rule.targets.targets.some((it) => isKept(it.name));
   if (target === "" && isNowhere && !isShownAsRemoved) return { kind: "occupied", rollout, eachCluster: listClusters };
@@ -69,7 +67,7 @@ function hasSeveralTargets({ targets, configured }: TargetSet): boolean {
   return targets.length > 1 || configured !== undefined;
 }
 
-/** The target's clusters from which the rollout has taken a bundle. A cluster that was deleted is not among them. */
+/** The target's clusters from which the rollout has removed a bundle. Deleted clusters are excluded. */
 function findLostClusters(target: string, { view, memory, matchTarget }: TargetPartition): readonly ClusterRecord[] {
   const removed = [...memory.removed.clusters.values()].filter((it) => matchTarget(it)?.target === target);
   return removed.flatMap((it) => view.getCluster(it) ?? []);

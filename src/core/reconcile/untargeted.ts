@@ -15,11 +15,12 @@ import { WakeTimer } from "../verdict/wake-timer.ts";
 import { type UntargetedBundle, untargetedKeptMs } from "../verdict/tracking/absences.ts";
 import { type RolloutMemory, recordAbsences } from "../verdict/tracking/memory.ts";
 
-// A BundleDeployment is untargeted if it goes after its cluster's labels or groups have changed, while its Bundle has not.
+// A BundleDeployment is untargeted if it is deleted after its cluster's labels or groups have changed, while its Bundle is
+// unchanged.
 
-/** A loss is judged again for this long, because the watch of Bundles can be behind. */
+/** A loss is re-evaluated for this long, because the watch of Bundles can lag. */
 const recheckMs = 5_000;
-/** Fleet follows a changed label within seconds, unless its controller is down. */
+/** Fleet reacts to a changed label within seconds, unless its controller is down. */
 const labelReactionMaxMs = 3_600_000;
 /** Losses within this time are reported together. */
 const batchWindowMs = 20_000;
@@ -29,13 +30,13 @@ const confirmedMs = 30_000;
 const untargetedMax = 5_000;
 
 interface TrackedGitRepo {
-  /** Its GitRepo has the names of its apps. */
+  /** Its GitRepo includes the app names. */
   readonly view: GitRepoView;
   readonly memory: RolloutMemory;
   readonly lost: readonly LostDeployment[];
 }
 
-/** Brings `Absences.untargeted` up to date. Call it after `track`. Returns when the list changes by time alone. */
+/** Updates `Absences.untargeted`. Call it after `track`. Returns the time at which the list changes without a new input. */
 export function updateUntargeted(state: CoreState, tracked: TrackedGitRepo, now: number): number {
   const { view, memory } = tracked;
   const before = memory.absences.untargeted;
@@ -77,7 +78,10 @@ function hasBundleChanged({ deployment, ms }: LostDeployment, memory: RolloutMem
   return (memory.bundles.get(bundle.uid)?.health.okMs ?? Infinity) >= ms - limits.watchLagMs;
 }
 
-/** Returns a function that sets `former`, if the cluster's labels or groups have changed. That may be seen after the loss. */
+/**
+ * Returns a function that sets `former` if the cluster's labels or groups have changed. That change may be observed after the
+ * loss.
+ */
 function createLossAnnotator(state: CoreState, view: GitRepoView): (loss: UntargetedBundle) => UntargetedBundle {
   const { gitRepo } = view;
   const cache = new Map<PreviousCluster, { stage: ClusterStage; targets: readonly string[] }>();
@@ -101,9 +105,9 @@ function createLossAnnotator(state: CoreState, view: GitRepoView): (loss: Untarg
 }
 
 /**
- * Returns a test for whether a cluster has a bundle's app from any GitRepo. Many apps have the same name, so it must also come from
- * the same repository or from another stage of the GitRepo, and have the same namespace apart from a stage's word. The first call
- * costs O(the BundleDeployments of those GitRepos).
+ * Returns a predicate for whether a cluster has a bundle's app from any GitRepo. Many apps have the same name, so the app must
+ * also come from the same repository or from another stage of the GitRepo, and have the same namespace except for a stage word.
+ * The first call costs O(the BundleDeployments of those GitRepos).
  */
 function createAppPresenceCheck(state: CoreState, view: GitRepoView): (location: DeploymentLocation) => boolean {
   const keysOf = (named: GitRepoView) =>

@@ -17,7 +17,10 @@ interface EvaluatedGitRepo {
   readonly evaluator: GitRepoEvaluator;
 }
 
-/** Judges the GitRepo for the open alerts of pagers that are muted, or whose Notification is deleted. Returns the next wake. */
+/**
+ * Evaluates the GitRepo for the open alerts of pagers that are muted, or whose Notification is deleted. Returns the next wake
+ * time.
+ */
 export function updateMutedAlerts(state: CoreState, { gitRepo, rules, muted, evaluator }: EvaluatedGitRepo, now: number): number {
   let wakeAtMs = Infinity;
   for (const stream of listStreamsByName(state.delivery, `${gitRepo.namespace}/${gitRepo.name}`)) {

@@ -6,8 +6,8 @@ import type { CommitNode, Repository } from "../git/relation.ts";
 import type { CoreState } from "../state/core-state.ts";
 
 /**
- * Adds the commits of a push to the known git history. Pushes come from the host of Signalman's own GitHub App, so every
- * namespace that may read the repository trusts them.
+ * Adds the commits of a push to the git cache. Pushes come from the host of Signalman's own GitHub App, so every namespace that
+ * may read the repository trusts them.
  */
 export function handlePush(
   state: CoreState,
@@ -17,14 +17,15 @@ export function handlePush(
     .findByRepository(getRepositoryKey(repository))
     .filter(state.repositoryPolicy)
     .map((it) => it.namespace);
-  // The GitHub App receives pushes of all its repositories. Skip unused ones: a GitRepo that is added later asks GitHub instead.
+  // The GitHub App receives pushes of all its repositories. Skip unused ones: a GitRepo that is added later queries GitHub
+  // instead.
   if (namespaces.length === 0) return;
   for (const git of new Set(["", ...namespaces].map((it) => state.gitCaches.get(it)))) git.addCommits(repository, commits);
   requeueRepository(state, { repository });
 }
 
 /**
- * Schedules a new check of all that may wait for the repository's history: its GitRepos, and orphans that have pending marks to
+ * Requeues everything that may be waiting for the repository's history: its GitRepos, and orphans that have pending marks to
  * close. A tenant's `GitCache` has readers only in the tenant's namespace.
  */
 export function requeueRepository(state: CoreState, { repository, tenant }: Pick<GitQuery, "repository" | "tenant">): void {

@@ -1,12 +1,12 @@
 import { parsePodCause, serializePodCause } from "./pod-cause.ts";
 
-// Event data and stored state have a cause as one text, and released versions read it that way. So that text is a format, and its
-// words never change. Only this folder writes and reads it. What people see is made from the fields, in
+// Event data and stored state hold a cause as one string, and released versions parse it. So that string is a format, and its
+// wording never changes. Only this folder writes and parses it. The text for users is built from the fields, in
 // core/message/sentences/cause-text.ts.
 
 /** Why something fails or waits. All texts are untrusted. */
 export interface Cause {
-  /** One line that has none of the other fields in it. */
+  /** One line that contains none of the other fields. */
   readonly text: string;
   /** The Bundle that the cause is about. `applyAppNamesToCause` replaces it by `app`. */
   readonly bundle?: string | undefined;
@@ -36,7 +36,6 @@ const uninstalledPrefix = new RegExp(String.raw`^Fleet uninstalled (${names})(?:
 const bundlePrefix = new RegExp(`^(?:on (${name}), )?(?:(${name}): )?`);
 const awaiting = new RegExp(`^waiting for (${names})$`);
 
-/** The cause as it is stored. */
 export function serializeCause(cause: Cause): string {
   const { text, bundle = "", cluster = "", overdue, awaited, uninstalled, notReady, workload, restarts, seenOn } = cause;
   if (overdue !== undefined) return serializeOverdue({ overdue, bundle, cluster, text });
@@ -63,8 +62,8 @@ function formatUninstalled({ names: first, more }: NonNullable<Cause["uninstalle
 }
 
 /**
- * Reads one line of `serializeCause`. The first word of an error, as in `yaml: line 2`, cannot be told from a Bundle's name. That
- * does no harm, because a name that belongs to no app is shown as it is.
+ * Parses one line of `serializeCause`. The first word of an error, as in `yaml: line 2`, cannot be distinguished from a Bundle's
+ * name. That is acceptable, because a name that belongs to no app is shown unchanged.
  */
 export function parseCause(line: string): Cause {
   const [overdueMatch, overdue, overdueBundle, overdueCluster] = overduePrefix.exec(line) ?? [];
@@ -77,7 +76,7 @@ export function parseCause(line: string): Cause {
   return { cluster, bundle, ...parseClusterCause(line.slice(prefix.length)) };
 }
 
-/** Reads a line that names neither its bundle nor its cluster, such as `ClusterFailure.message`. */
+/** Parses a line that names neither its bundle nor its cluster, such as `ClusterFailure.message`. */
 export function parseClusterCause(line: string): Cause {
   const awaited = awaiting.exec(line)?.[1]?.split(", ");
   if (awaited !== undefined) return { text: "", awaited };

@@ -36,7 +36,7 @@ test("a row's error begins with its bundle, and an edit names its fields", () =>
   expect([message, "Deployment shop/web is missing"].map(mentionsEditedFields)).toEqual([true, false]);
 });
 
-test("wait reads the words that a status has always had", () => {
+test("wait parses the status texts of all released versions", () => {
   expect([formatDeployedWith("1d0c3e2"), formatGatePassed("1h", "3/3 clusters")]).toEqual([
     "Deployed with 1d0c3e2",
     "Healthy for 1h on 3/3 clusters",

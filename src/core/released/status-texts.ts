@@ -1,5 +1,5 @@
-// The command `wait` decides by these words, and it may be older or newer than the Signalman that wrote the status. So the words
-// never change, and no table of labels has them.
+// The command `wait` parses these texts, and it may be older or newer than the Signalman that wrote the status. So the texts
+// never change, and are not in any table of labels.
 
 /** The description of a gate's success. */
 export function formatGatePassed(duration: string, clusters: string): string {

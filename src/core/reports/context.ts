@@ -11,14 +11,14 @@ import type { ReceivedState } from "../delivery/stream/received.ts";
 import type { StreamState } from "../delivery/stream/stream.ts";
 import type { DeliveryEffect } from "../delivery/stream/effect.ts";
 
-/** The subject of one call of `consider`: a stream, the rule that it follows now, and its current rollout. */
+/** The inputs of one call of `reconcileStream`: a stream, its current rule, and its current rollout. */
 export interface ReportContext {
   readonly stream: StreamState;
   readonly rule: Rule;
   readonly rollout: Rollout;
 }
 
-/** An event that was chosen for a stream, with all that its message is made from. */
+/** An event that was selected for a stream, with all the data that its message is built from. */
 export interface MessageParams extends ReportContext {
   readonly received: ReceivedState;
   readonly admission: Admitted;
@@ -26,14 +26,14 @@ export interface MessageParams extends ReportContext {
   readonly rolledBackFrom: string;
   /** The stream's journal, including this rollout. */
   readonly journal: Journal;
-  /** The stream's ledger, as far as it has followed the journal. */
+  /** The stream's ledger, as far as it is in sync with the journal. */
   readonly ledger: Ledger;
   /** The new states of other commits. */
   readonly commitResults: readonly CommitResult[];
   /** True if the event was already reported, and only its text or another commit's result may have changed. */
   readonly isRestated: boolean;
   readonly focus?: FailureFocus | undefined;
-  /** Set if the message goes without its pull requests. `ledger` is empty then. */
+  /** Set if the message is sent without its pull requests. `ledger` is empty then. */
   readonly pullRequestsPending?: true;
   /** Only for a history: the gate of its target. */
   readonly gate?: GateTime | undefined;
@@ -45,13 +45,13 @@ export interface MessageParams extends ReportContext {
 export interface FailureFocus {
   /** The message quotes the cause of the first app. Empty if the failure is that of the whole GitRepo. */
   readonly named: readonly FailedApp[];
-  /** True if the receiver knows that the GitRepo fails, but not that the `named` apps fail. */
+  /** True if the GitRepo's failure was already reported, but not the failure of the `named` apps. */
   readonly isAdditional: boolean;
   /** See `ReceivedState.failing`. */
   readonly failing: readonly string[];
 }
 
-/** What a pass over a rule's streams asks of its caller. */
+/** What the caller must do after a rule's streams were reconciled. */
 export interface ReportResult {
   /** When to call again even without a change; Infinity for never. */
   readonly wakeAtMs: number;

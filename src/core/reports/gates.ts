@@ -17,7 +17,7 @@ import { clustersWakeKey } from "../state/watched.ts";
 
 type EvaluatedGate = StreamInput & { readonly evaluation: RolloutEvaluation; readonly view: GitRepoView };
 
-/** Passes a verdict to a gate's stream, with what the watches have seen. */
+/** Passes a verdict to a gate's stream, with the interval that the watches have covered. */
 export function reportGate({ delivery, watched, clusterWatch }: CoreState, evaluated: EvaluatedGate, now: number): ReportResult {
   const { fromMs } = watched.interval;
   const untilMs = Math.max(watched.interval.untilMs, clusterWatch.syncedMs);
@@ -27,7 +27,7 @@ export function reportGate({ delivery, watched, clusterWatch }: CoreState, evalu
     { fromMs, untilMs: Math.min(untilMs, now) },
   );
   const { wakeAtMs, checkAtMs, effects } = reconcileGate(delivery, { ...evaluated, observation }, now);
-  // In a replay the watched span reaches to the end of the recording, so the clock must wake the gate.
+  // In a replay the watched interval extends to the end of the recording, so the clock must wake the gate.
   if (checkAtMs <= untilMs) return { wakeAtMs: Math.min(wakeAtMs, checkAtMs), effects, isReportDue: false };
   watched.wakes.setSooner(evaluated.view.gitRepo.uid, checkAtMs);
   return { wakeAtMs, effects, isReportDue: false };
@@ -45,7 +45,7 @@ export function findHistoryGateTime(
   // The unnamed target has other clusters in a Notification with other targets.
   const toUnnamedKey = ({ targets }: TargetSet) => targets.map((it) => `/${it.name}`).join("");
   const toClustersKey = ({ target, targets }: Rule) => target || toUnnamedKey(targets.configured ?? targets);
-  // A gate on the clusters of all stages shows in the history of each.
+  // A gate on the clusters of all stages appears in the history of each stage.
   const { configured } = rule.targets;
   const isStageTarget = configured !== undefined && listStageTargets(rule.targets).includes(rule.target);
   const own = new Set([toClustersKey(rule), ...(isStageTarget ? [toUnnamedKey(configured)] : [])]);
@@ -57,7 +57,9 @@ export function findHistoryGateTime(
   return gate && toGateTime(gate, rollout, getHealthyForMs(longest));
 }
 
-/** Records how far the watches have come, and schedules a verdict for the GitRepos whose gates waited for that. */
+/**
+ * Records the interval that the watches have covered, and schedules an evaluation of the GitRepos whose gates waited for that.
+ */
 export function recordWatchProgress({ watched, toEvaluate, clusterWatch }: CoreState, interval: WatchedInterval): [] {
   watched.interval = interval;
   for (const uid of watched.wakes.listDue(interval.untilMs)) {

@@ -12,7 +12,7 @@ export interface GraphWithDeadline extends CommitGraph {
   readonly guessed: StreamState["guessed"];
 }
 
-/** In the same outage of the git host, a later commit waits only as long as one request takes, in case the host is back. */
+/** In the same outage of the git host, a later commit waits only as long as one request takes, in case the host has recovered. */
 const holdAgainMs = 15_000;
 
 /**

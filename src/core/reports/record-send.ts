@@ -17,7 +17,7 @@ import type { DeliveryState } from "../delivery/stream/state.ts";
 import type { StreamState } from "../delivery/stream/stream.ts";
 import { buildMessageRow } from "./comments/rollout-row.ts";
 
-/** Updates what the reports know of a receiver, from the notes that `learn` has returned for a send. */
+/** Records what a receiver now shows, from the notes that `learn` returned for a send. */
 export function recordSendResult(state: DeliveryState, effects: readonly DeliveryEffect[], now: number): void {
   for (const note of effects.flatMap((it) => (it.kind === "note" ? it.note : []))) {
     if (note.kind !== "delivered" && note.kind !== "parked") continue;
@@ -30,7 +30,7 @@ export function recordSendResult(state: DeliveryState, effects: readonly Deliver
 
 function handleParked(state: DeliveryState, stream: StreamState, now: number): void {
   if (isCleanupStream(stream.identity)) retryCleanupWithNewAccount(state, stream, now);
-  // The refusal may show that there is nothing to close.
+  // The rejection may show that there is nothing to close.
   if (stream.orphanedFor === "unreported") orphanStream(state, { stream, reason: "unreported" }, now);
 }
 
@@ -45,7 +45,7 @@ function handleDelivered(state: DeliveryState, stream: StreamState, message: Mes
 function needsNewVerdict({ queue, ledger, isTextOutdated }: StreamState, delivered: Message): boolean {
   // A stream ends after its GitRepo has left the target.
   if (isRemovalRollout(delivered.rollout)) return true;
-  // A waiting message was made before this one arrived, so it may repeat results that are settled now.
+  // A queued message was built before this one was delivered, so it may repeat results that are settled now.
   if (queue.length > 0) return queue.some((it) => it.commitResults.length > 0);
   const hasLedgerChanged = ledger.version > (delivered.ledgerVersion ?? Infinity);
   // The app's stream may close now, and further events about the app may have waited for this delivery.

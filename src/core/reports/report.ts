@@ -7,7 +7,7 @@ import type { ReportResult } from "./context.ts";
 import type { Rollout } from "../verdict/rollout.ts";
 import { getHealthyForMs } from "../gate/gate-durations.ts";
 
-// The one entry of this folder for a verdict on a rollout. A rule has a gate, or else it has a stream of commits and maybe apps.
+// The entry point of this folder for a verdict on a rollout. A rule has either a gate, or a stream of commits and possibly apps.
 
 type ReportInput = Parameters<typeof reportGate>[1] &
   Parameters<typeof reconcileRelatedStreams>[1] & {

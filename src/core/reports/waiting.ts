@@ -17,8 +17,8 @@ const longAfterDeadlineMs = 300_000;
 /** The times from which a rollout without an outcome is reported as waiting; Infinity if it is not. */
 export interface WaitingTimes {
   /**
-   * The rollout is slow, for a known cause. A new message alarms people, so a destination that cannot edit its text in place gets
-   * this event only for a fault of Pods.
+   * The rollout is slow, for a known cause. A new message notifies people, so a destination that cannot edit its text in place
+   * gets this event only for a Pod failure.
    */
   readonly slowMs: number;
   /** The rollout has outlasted every deadline. */

@@ -2,23 +2,22 @@ import { type StreamState, getStreamGitRepoName } from "../delivery/stream/strea
 import type { GitRepoRecord, GitRepoReference } from "../fleet/record.ts";
 
 /**
- * A GitRepo moves between shards when its shard label changes
- * (src/core/shards/why-streams-move-along.md).
+ * A GitRepo moves between shards when its shard label changes (src/core/shards/why-streams-move-along.md).
  *
- * The former shard (`leave`) sends nothing more about the GitRepo. Requests in flight finish, then its streams are stored as
- * **moved**.
+ * The previous shard (`recordShardDeparture`) sends nothing more about the GitRepo. Requests in flight finish, then its streams
+ * are stored as **moved**.
  *
- * The new shard (`arrive`) decides nothing about the GitRepo before reading the streams that other shards have stored. It waits
- * while another shard still owns any of these streams. Then it continues them as after a restart (`takeOver`), and reads the
- * marks on the host again.
+ * The new shard (`recordShardArrival`) decides nothing about the GitRepo before reading the streams that other shards have
+ * stored. It waits while another shard still owns any of these streams. Then it continues them as after a restart (`takeOver`),
+ * and reads the marks on the host again.
  *
- * The former shard keeps its copies while the GitRepo exists, because the GitRepo may come back from a shard that never ran. Of
- * two copies of a stream, the later one counts.
+ * The previous shard keeps its copies while the GitRepo exists, because the GitRepo may come back from a shard that never ran. Of
+ * two copies of a stream, the later one wins.
  */
 export interface Handover {
   /** GitRepos that arrived in this shard and are not taken over yet, by uid. */
   readonly arrivals: Map<string, Arrival>;
-  /** True while a `takeOver` effect is unanswered. Only one runs at a time, for all arrivals that are due. */
+  /** True while a `takeOver` effect is in flight. Only one runs at a time, for all arrivals that are due. */
   isInFlight: boolean;
   /** GitRepos that belong to other shards, by `namespace/name`. */
   readonly elsewhere: Map<string, Pick<GitRepoRecord, "uid" | "namespace" | "repo">>;

@@ -83,7 +83,7 @@ describe("a GitRepo that moves to another shard", () => {
     expect(two.notes).toEqual(["awaited", "taken"]);
   });
 
-  test("is taken from a shard that does not give it up in time: its process is gone", () => {
+  test("is taken from a shard that does not release it in time, because its process is gone", () => {
     const world = new ShardedCluster();
     const two = world.start("b");
     world.start("", { isSilent: true });
@@ -122,7 +122,7 @@ describe("a GitRepo that moves to another shard", () => {
     `);
   });
 
-  test("is not reported again though the former shard keeps saving the Delivery with its old stream", () => {
+  test("is not reported again though the previous shard keeps saving the Delivery with its old stream", () => {
     const world = new ShardedCluster();
     world.start("");
     world.start("b");

@@ -25,11 +25,11 @@ interface ShardState {
 export type HandoverEffect =
   /** Reads the streams that other shards have stored for these GitRepos. Answered by exactly one `takenOver` input. */
   | { readonly kind: "takeOver"; readonly gitRepoUids: readonly string[] }
-  /** Clears this process's memory of what the hosts show, because another shard has written there since. Has no answer. */
+  /** Clears this process's cache of what the hosts show, because another shard has written there since. Has no result. */
   | { readonly kind: "forgetSlots" }
   | { readonly kind: "note"; readonly note: DeliveryNote };
 
-/** Notes that the GitRepo belongs to another shard. */
+/** Records that the GitRepo belongs to another shard. */
 export function recordShardDeparture({ handover, delivery }: ShardState, { uid, namespace, name, repo }: GitRepoRecord): void {
   handover.arrivals.delete(uid);
   handover.elsewhere.set(`${namespace}/${name}`, { uid, namespace, repo });
@@ -39,13 +39,14 @@ export function recordShardDeparture({ handover, delivery }: ShardState, { uid, 
 /** Records that a GitRepo arrived in this shard: it was created, moved, or listed at the start. */
 export function recordShardArrival({ handover, delivery }: ShardState, gitRepo: GitRepoRecord, now: number): void {
   const isMoved = handover.elsewhere.delete(formatName(gitRepo));
-  // The former shard may see the move later, and store its first message meanwhile. An early read would find nothing to wait for.
+  // The previous shard may observe the move later, and store its first message meanwhile. An early read would find nothing to
+  // wait for.
   const readAtMs = isMoved ? now + handoverRetryMs : 0;
   handover.arrivals.set(gitRepo.uid, { gitRepo, sinceMs: Infinity, readAtMs, outcome: "" });
   recheckMoved(delivery, formatName(gitRepo));
 }
 
-/** Forgets a deleted GitRepo. A pending take-over still goes on, because this shard must send the last messages. */
+/** Drops a deleted GitRepo. A pending take-over still continues, because this shard must send the last messages. */
 export function dropFromHandover({ handover, delivery }: ShardState, uid: string): void {
   for (const [name, it] of handover.elsewhere) {
     if (it.uid !== uid) continue;
@@ -54,13 +55,13 @@ export function dropFromHandover({ handover, delivery }: ShardState, uid: string
   }
 }
 
-/** Schedules a check whether the GitRepo's moved streams can be forgotten. They are kept while it is in another shard. */
+/** Schedules a check whether the GitRepo's moved streams can be deleted. They are kept while it is in another shard. */
 function recheckMoved(delivery: DeliveryState, name: string): void {
   for (const stream of listStreamsByName(delivery, name)) recheckOrphan(delivery, stream);
 }
 
 /**
- * Asks for the streams that other shards have stored for arriving GitRepos. After a start this covers all GitRepos: a process
+ * Requests the streams that other shards have stored for arriving GitRepos. After a start this covers all GitRepos: a process
  * that died during a take-over may have stored only some of the streams.
  */
 export function requestTakeOvers({ handover }: ShardState, now: number): HandoverEffect[] {
@@ -122,7 +123,7 @@ export function takeOver(
   return effects;
 }
 
-/** Resumes a moved stream in this shard. A stream of a former GitRepo of that name has ended elsewhere, and is closed. */
+/** Resumes a moved stream in this shard. A stream of a previous GitRepo of that name has ended elsewhere, and is closed. */
 function reclaim(state: DeliveryState, { stream, uid }: { stream: StreamState; uid: string }, now: number): void {
   if (stream.gitRepoUid !== uid) return closeStream(state, stream, now);
   resumeStream(state, stream, now);

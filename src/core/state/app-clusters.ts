@@ -11,7 +11,7 @@ import type { StageResolver } from "./stage-resolver.ts";
 
 // An app can have a GitRepo for each cluster. So only all GitRepos of its repository together show where it runs.
 
-/** The GitRepos in which one name means one app, with their apps' names. A tenant learns nothing of another namespace. */
+/** The GitRepos in which one name means one app, with their app names. Other tenants' GitRepos are excluded. */
 export function listRepositoryViews(state: CoreState, view: GitRepoView): readonly GitRepoView[] {
   const { gitRepo } = view;
   const repository = parseRepositoryKey(gitRepo.repo);
@@ -23,13 +23,16 @@ export function listRepositoryViews(state: CoreState, view: GitRepoView): readon
 }
 
 interface AppClusterScope {
-  /** Its GitRepo has the names of its apps. */
+  /** Its GitRepo includes the app names. */
   readonly view: GitRepoView;
   readonly targets: TargetSet;
   readonly target: string;
 }
 
-/** Returns the value of `TargetStages.clustersOfApp`. The GitRepos of a repository share each answer until a staging changes. */
+/**
+ * Returns the value of `TargetStages.clustersOfApp`. The GitRepos of a repository share each result until a `StageResolver`
+ * changes.
+ */
 export function createAppClusterLookup(
   state: CoreState,
   { view, targets: set, target: requested }: AppClusterScope,
@@ -58,7 +61,7 @@ function getLocationKey(app: string, target: string, stage: string): string {
 /** The keys of clusters, by `getLocationKey`. */
 type ClustersByLocation = ReadonlyMap<string, readonly string[]>;
 
-/** A cache. A GitRepo gets a new staging whenever its names or its clusters change. */
+/** A GitRepo gets a new `StageResolver` whenever its names or its clusters change, which invalidates this cache. */
 const locationsCache = new WeakMap<StageResolver, ClustersByLocation>();
 
 function groupClustersByLocation({ gitRepo, bundleDeployments }: GitRepoView, resolver: StageResolver): ClustersByLocation {

@@ -13,11 +13,11 @@ import type { UntargetedBundle } from "../verdict/tracking/absences.ts";
 import type { ClusterStages } from "./cluster-stages.ts";
 import type { CoreState, CachedAppNames } from "./core-state.ts";
 
-// The names of apps are made once for all GitRepos of a repository, and kept until something that they depend on changes.
+// App names are computed once for all GitRepos of a repository, and cached until something that they depend on changes.
 
 /**
- * Adds the names of the apps to a GitRepo's view. Costs O(the GitRepo's bundles and streams), and O(the repository's bundles) if
- * a name may have changed. With a lone word (app/stage-guesses.ts), it also reads its BundleDeployments.
+ * Adds the app names to a GitRepo's view. Costs O(the GitRepo's bundles and streams), and O(the repository's bundles) if a name
+ * may have changed. With an unverified stage (app/stage-guesses.ts), it also reads its BundleDeployments.
  */
 export function addAppNames(state: CoreState, view: GitRepoView): GitRepoView {
   const { gitRepo } = view;
@@ -34,14 +34,14 @@ export function findSiblingGitRepos({ gitRepos }: CoreState, gitRepo: GitRepoRec
   return [...new Set([...gitRepos.findByRepository(parseRepositoryKey(gitRepo.repo)), ...gitRepos.findByBaseName(gitRepo)])];
 }
 
-/** Forgets the app names that may depend on a GitRepo which was created, changed or deleted. */
+/** Invalidates the app names that may depend on a GitRepo which was created, changed or deleted. */
 export function invalidateAppNames(state: CoreState, before: GitRepoRecord | null, after: GitRepoRecord | null): void {
   if (before !== null && after !== null && hasSameNameInputs(before, after)) return;
   for (const gitRepo of [before, after].filter((it) => it !== null))
     for (const { uid } of [gitRepo, ...findSiblingGitRepos(state, gitRepo)]) state.appNames.delete(uid);
 }
 
-/** Names depend on whether a GitRepo is pinned, but not on its revision. So a promotion by a pin names nothing anew. */
+/** Names depend on whether a GitRepo is pinned, but not on its revision. So a promotion by a pin does not recompute them. */
 function hasSameNameInputs(one: GitRepoRecord, other: GitRepoRecord): boolean {
   const areBothPinned = one.revision !== "" && other.revision !== "";
   return (
@@ -73,7 +73,7 @@ function getNamingHistory({ delivery }: CoreState, { namespace, name }: GitRepoR
   return collectNamingHistory(listStreamsByName(delivery, `${namespace}/${name}`));
 }
 
-/** What the ledgers remember for naming a GitRepo's apps. All are read, because only the oldest stream may know a fact. */
+/** What the ledgers have recorded for naming a GitRepo's apps. All are read, because a fact may be only in the oldest stream. */
 export function collectNamingHistory(streams: readonly StreamState[]): NamingHistory {
   const ledgers = streams.filter((it) => it.identity.subject === "" && it.orphanedFor !== "removed").map((it) => it.ledger);
   return {
@@ -92,7 +92,7 @@ function getProductionByBundle(
   return computeProductionByBundle(view, clusters, memories.get(gitRepo.uid)?.absences.untargeted);
 }
 
-/** A cluster that has lost a bundle together with its label still counts, because that loss is production's. */
+/** A cluster that has lost a bundle together with its label still counts, because that loss affects production. */
 export function computeProductionByBundle(
   view: GitRepoView,
   clusters: ClusterStages,
@@ -110,7 +110,7 @@ export function computeProductionByBundle(
   return new Map(byBundle.map(([bundle, own]) => [bundle, isAnyProduction(own.map((it) => it.stage.isProduction))]));
 }
 
-/** Names the apps of all GitRepos of a repository. The other GitRepos are judged again if their app names have changed. */
+/** Names the apps of all GitRepos of a repository. The other GitRepos are evaluated again if their app names have changed. */
 function refreshRepositoryNames(state: CoreState, gitRepo: GitRepoRecord): void {
   const indexes = [state.gitRepos, state.gitReposElsewhere];
   const repository = parseRepositoryKey(gitRepo.repo);

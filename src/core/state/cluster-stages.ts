@@ -14,7 +14,7 @@ import type { StageSources } from "../notification/resolving/stages.ts";
 import { findClusterTarget } from "./target-matcher.ts";
 import { FleetTargets, type EffectiveTargets } from "./fleet-targets.ts";
 
-/** Clusters whose last stage is remembered, for each list of sources. A full memory is cleared. */
+/** Clusters whose last stage is cached, for each list of sources. A full cache is cleared. */
 const cachedMax = 20_000;
 
 interface ClusterWithGroups {

@@ -8,17 +8,17 @@ export interface ClusterWatch {
   dueMs: number;
   /** The time of the last check. */
   checkedMs: number;
-  /** Since when this process knows the clusters. */
+  /** When this process finished listing the clusters. */
   syncedMs: number;
   /** How far the core's time is ahead of the system clock, by which check-ins are dated. */
   aheadMs: number;
   /** When this process saw the last check-in, by the Cluster's uid. An agent dates its check-in by its own clock, which may be wrong. */
   readonly heardMs: Map<string, number>;
-  /** The uids of the clusters that had missed a check-in at the last check. No other cluster's check-in is news. */
+  /** The uids of the clusters that had missed a check-in at the last check. A check-in of any other cluster changes nothing. */
   late: ReadonlySet<string>;
   /** The clusters whose deletion has begun since the last check. */
   readonly departures: ClusterDeparture[];
-  /** The gauge of silent clusters. It is empty unless the operator has turned the gauges on. */
+  /** The gauge of offline clusters. It is empty unless the operator has turned the gauges on. */
   gauge: ClusterGauge;
 }
 
@@ -32,14 +32,14 @@ export interface ClusterDeparture {
 
 export interface ClusterGauge {
   readonly series: readonly ClusterSeries[];
-  /** False while it is not known of some cluster whether it is silent. That cluster has no series. */
+  /** False while it is unknown whether some cluster is offline. That cluster has no series. */
   readonly isComplete: boolean;
 }
 
 export interface ClusterSeries {
   readonly cluster: ClusterRecord;
   readonly stage: Stage;
-  /** Set if the cluster is silent: the first last check-in among the clusters that went silent together. */
+  /** Set if the cluster is offline: the earliest last check-in among the clusters that went offline together. */
   readonly outageMs: number | undefined;
 }
 

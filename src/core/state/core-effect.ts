@@ -42,15 +42,15 @@ export interface NotificationWarning {
   readonly message: string;
 }
 
-/** The engine's work: delivery's effects (their contract is on `DeliveryEffect`), questions, reports and warnings. */
+/** The engine's work: delivery's effects (their contract is on `DeliveryEffect`), git queries, reports and warnings. */
 export type CoreEffect =
   | DeliveryEffect
   | HandoverEffect
   /** Answered by exactly one `answered` input. */
   | { readonly kind: "ask"; readonly inquiry: GitQuery }
-  /** Answered by exactly one `workloadsRead` input. No message waits for the answer. */
+  /** Answered by exactly one `workloadsRead` input. No message waits for the result. */
   | { readonly kind: "readWorkloads"; readonly read: WorkloadRead }
-  /** Answered by exactly one `secretsChecked` input, with an answer for each need. */
+  /** Answered by exactly one `secretsChecked` input, with a result for each need. */
   | { readonly kind: "checkSecrets"; readonly needs: readonly SecretNeed[] }
   | { readonly kind: "report"; readonly report: NotificationReport }
   | { readonly kind: "warn"; readonly warning: NotificationWarning };

@@ -30,7 +30,7 @@ import { Losses } from "./losses.ts";
 import type { NotificationReport } from "./core-effect.ts";
 import { SecretChecks } from "./secret-checks.ts";
 
-/** The names of a GitRepo's apps, with what they were made from (app-names.ts). */
+/** The names of a GitRepo's apps, with the inputs that they were computed from (app-names.ts). */
 export interface CachedAppNames {
   readonly names: GitRepoNames;
   readonly input: NamingInput;
@@ -73,7 +73,7 @@ export interface CoreState {
   /** By GitRepo uid, then by rule. */
   readonly reportedBundles: Map<string, Map<string, ReportedBundles>>;
   readonly clusterWatch: ClusterWatch;
-  /** The known git history. Read it only with `getGitCache`, which checks the reader's grant. */
+  /** The cached git history. Read it only with `getGitCache`, which checks the reader's grant. */
   readonly gitCaches: TenantGitCaches;
   readonly references: References;
   /** undefined unless the operator allows reading workloads. */
@@ -84,14 +84,17 @@ export interface CoreState {
   readonly preflight: Preflight | undefined;
   readonly delivery: DeliveryState;
   readonly handover: Handover;
-  /** Uids of the GitRepos still to be judged. The same set as `delivery.toEvaluate`, which makes their messages wait. */
+  /** Uids of the GitRepos still to be evaluated. The same set as in `delivery`, where it delays their messages. */
   readonly toEvaluate: Set<string>;
-  /** When to judge a GitRepo although nothing changes. A key is its uid, or a `getRelabellingKey` (reconcile/debounce.ts). */
+  /**
+   * When to evaluate a GitRepo even if nothing changes. A key is its uid, or comes from `getRelabellingKey`
+   * (reconcile/debounce.ts).
+   */
   readonly wakes: WakeTimers;
   readonly watched: WatchCoverage;
-  /** The verdicts on grouped GitRepos. Uids of groups appear beside those of GitRepos in `toEvaluate` and `wakes`. */
+  /** The verdicts on grouped GitRepos. `toEvaluate` and `wakes` contain the uids of groups as well as those of GitRepos. */
   readonly repositoryGroups: RepositoryGroups;
-  /** When a GitRepo was judged last, by uid. */
+  /** When a GitRepo was last evaluated, by uid. */
   readonly evaluatedMs: Map<string, number>;
   isSynced: boolean;
   /** False if HelmOps cannot be read here: then it is unknown which of them are deleted. */
@@ -106,10 +109,10 @@ export interface CoreState {
   readonly waits: Waits;
 }
 
-/** What core/active-rules/preflight remembers. */
+/** The state of core/active-rules/preflight. */
 export interface Preflight {
   readonly secrets: SecretChecks;
-  /** The result of the last look, by the key of the Notification. One without a fault is absent. */
+  /** The result of the last check, by the key of the Notification. A Notification without a failure is absent. */
   failures: ReadonlyMap<string, PreflightResult>;
 }
 
@@ -118,16 +121,16 @@ export interface PreflightFailure extends NonNullable<NotificationReport["failin
   readonly reasons: ReadonlySet<string>;
 }
 
-/** unchecked: a Secret was not read yet, so nobody may say that the Notification delivers. */
+/** unchecked: a Secret was not read yet, so the status must not claim that the Notification delivers. */
 export type PreflightResult = PreflightFailure | "unchecked";
 
-/** What core/active-rules/stuck-reports.ts remembers of the reports that wait. */
+/** The state of core/active-rules/stuck-reports.ts about the reports that are waiting. */
 interface Waits {
   /** When each stream began to wait, by stream key and repository. */
   sinceMs: Map<string, number>;
   /** When the next waiting report will count as stuck; Infinity if none will. */
   dueMs: number;
-  /** The last error of a question about git, by tenant ("" for the shared `GitCache`) and repository. */
+  /** The last error of a git query, by tenant ("" for the shared `GitCache`) and repository. */
   readonly gitErrors: Map<string, string>;
 }
 
@@ -193,7 +196,7 @@ export function newCoreState({
   };
 }
 
-/** The stages of a GitRepo under these targets. The view's GitRepo must have the names of its apps (`addAppNames`). */
+/** The stages of a GitRepo under these targets. The view's GitRepo must include the app names (`addAppNames`). */
 export function getStageResolver(
   { stageResolvers, notifications }: CoreState,
   view: GitRepoView,
@@ -202,7 +205,9 @@ export function getStageResolver(
   return stageResolvers.get({ view, targets, sources: () => notifications.resolution.getStageSources(view.gitRepo) });
 }
 
-/** Notes that the GitRepo's rules or group may have changed. Other GitRepos of its repository may then gain or lose a context. */
+/**
+ * Records that the GitRepo's rules or group may have changed. Other GitRepos of its repository may then gain or lose a context.
+ */
 export function recheckRules({ toCheckForOrphans, notifications }: CoreState, gitRepo: GitRepoReference): void {
   toCheckForOrphans.push(gitRepo);
   notifications.contextOwners.delete(parseRepositoryKey(gitRepo.repo));

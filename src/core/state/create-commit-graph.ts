@@ -21,7 +21,8 @@ export function createCommitGraph(
   const git = getGitCache(state, { namespace, repo, rule });
   const repository = parseRepository(repo);
   const wanted = { repository, branch, withOriginals: rule !== null && shouldFollowCherryPicks(rule) };
-  // A comment or a history waits for access to pull requests, or it would lack them for ever. Others are useful without them.
+  // A comment or a history waits for access to pull requests, or it would miss them for ever. Other messages are useful without
+  // them.
   const { keepsRow, keepsRollouts = false } = getDestinationTraits(rule?.config.type ?? "");
   const awaitsAccess = keepsRow || keepsRollouts;
   return {
@@ -39,7 +40,10 @@ export function createCommitGraph(
   };
 }
 
-/** The folders of the repository's GitRepos, in every shard. Only those of one owner count, so no tenant can silence another's report. */
+/**
+ * The folders of the repository's GitRepos, in every shard. Only those of one owner count, so no tenant can suppress another's
+ * report.
+ */
 function listOtherPaths(
   { gitRepos, gitReposElsewhere }: CoreState,
   { repo, namespace }: Pick<GitRepoRecord, "repo" | "namespace">,

@@ -6,13 +6,13 @@ import { isSameValue } from "../fleet/same-record.ts";
 export interface EffectiveTargets {
   /** By the Bundle's name. */
   readonly byBundle: ReadonlyMap<string, readonly StageTarget[]>;
-  /** True while some of them are former ones. */
+  /** True while some previous targets are still included. */
   readonly isProvisional: boolean;
 }
 
 /**
- * A Bundle loses a target a moment before Fleet takes it from that target's clusters. An app that fails in staging would have no
- * stage in between, and would page. So the former targets count until Fleet has carried out the change.
+ * A Bundle loses a target shortly before Fleet removes it from that target's clusters. An app that fails in staging would have no
+ * stage in between, and would page. So the previous targets count until Fleet has applied the change.
  */
 export class FleetTargets {
   /** The inventory has one map of bundles for each GitRepo, for as long as that exists. */

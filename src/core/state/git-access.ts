@@ -4,7 +4,7 @@ import { isTenantAccount } from "../notification/resolving/repository-policy.ts"
 import type { Rule } from "../notification/rule.ts";
 import type { CoreState } from "./core-state.ts";
 
-/** Who reads git history: a GitRepo's namespace, the repository, and the rule that needs the answer, if any. */
+/** Who reads git history: a GitRepo's namespace, the repository, and the rule that needs the result, if any. */
 export interface GitAccessor {
   readonly namespace: string;
   readonly repo: string;
@@ -13,7 +13,7 @@ export interface GitAccessor {
 
 /**
  * The only way to read git, and so the only place that checks the grant for reading. Anybody can name a private repository and
- * one of its SHAs in a GitRepo. A reader without a grant gets no answer, not even a cached one, and causes no request.
+ * one of its SHAs in a GitRepo. A reader without a grant gets no result, not even a cached one, and causes no request.
  */
 export function getGitCache(state: CoreState, reader: GitAccessor): GitCache {
   const { namespace, repo } = reader;

@@ -13,7 +13,7 @@ interface IndexEntry {
 
 /**
  * Finds GitRepos by repository. The GitRepos of one repository share its history, status contexts and groups, so a change of one
- * GitRepo concerns these siblings. Only the name of an app can also depend on GitRepos of other repositories (`findByBaseName`).
+ * GitRepo affects these siblings. Only the name of an app can also depend on GitRepos of other repositories (`findByBaseName`).
  */
 export class GitRepoIndex {
   readonly #byUid = new Map<string, IndexEntry>();
@@ -24,7 +24,7 @@ export class GitRepoIndex {
     return [...this.#byRepository.values()].reduce((sum, it) => sum + it.size, 0);
   }
 
-  /** Replaces the record of a GitRepo and returns the former one. null stands for a GitRepo that does not exist. */
+  /** Replaces the record of a GitRepo and returns the previous one. null means that the GitRepo does not exist. */
   replace(uid: string, after: GitRepoRecord | null): GitRepoRecord | null {
     const before = this.#byUid.get(uid);
     const isSameRepo = before !== undefined && before.gitRepo.repo === after?.repo;

@@ -29,7 +29,7 @@ const oneChangeMs = 10_000;
 
 const nothingLost: LostObjects = { bundles: [], deployments: [] };
 
-/** Keeps what the inventory is about to forget. Fleet deletes an object within moments, often between two verdicts. */
+/** Keeps the records that the inventory is about to drop. Fleet deletes an object quickly, often between two evaluations. */
 export class Losses {
   /** When the labels of some cluster, or the ClusterGroups, last changed. */
   relabelledMs = -Infinity;
@@ -43,7 +43,7 @@ export class Losses {
     this.#inventory = inventory;
   }
 
-  /** Call this before the inventory gets the change. */
+  /** Call this before the change is applied to the inventory. */
   record(change: RecordChange, now: number): void {
     const before = this.#inventory.getRecord(change);
     const after = change.kind === "put" ? change.record : undefined;
@@ -52,7 +52,7 @@ export class Losses {
       if (isLost)
         this.#getOrCreate(before.bundleNamespace, before.gitRepoName)?.deployments.push({ deployment: before, ms: now });
     } else if (before?.kind === "Bundle") {
-      // A Bundle that vanishes without this step has gone in a gap of the watch, or to another shard.
+      // A Bundle that vanishes without a deletion timestamp was deleted during a gap of the watch, or has moved to another shard.
       const deletionMs = after?.kind === "Bundle" && !before.deleting && !before.isTombstone ? after.deletionMs : undefined;
       if (deletionMs !== undefined)
         this.#getOrCreate(before.namespace, before.gitRepoName)?.bundles.push({ bundle: before, deletionMs });
@@ -69,7 +69,7 @@ export class Losses {
     return { bundles: lost.bundles, deployments };
   }
 
-  /** The GitRepos that have lost something of late. */
+  /** The GitRepos that have recently lost something. */
   gitRepoUids(): Iterable<string> {
     return this.#lost.keys();
   }
@@ -102,7 +102,7 @@ export class Losses {
       if (after?.kind !== "Cluster") this.#previous.delete(toObjectKey(before.namespace, before.name));
       else if (!isSameValue(before.labels, after.labels)) this.#recordPrevious(before, now);
     } else if (before?.kind === "ClusterGroup" && (after === undefined || !isSameRecord(before, after))) {
-      // A new group takes no cluster from anywhere.
+      // A new group does not remove a cluster from any target.
       for (const it of this.#inventory.clusters()) if (it.namespace === before.namespace) this.#recordPrevious(it, now);
     }
   }

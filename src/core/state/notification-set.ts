@@ -16,7 +16,7 @@ export interface KnownNotification extends SpecCandidates, EffectiveSpec {
 export interface NotificationSet {
   /** By `getNotificationKey`. */
   readonly known: Map<string, KnownNotification>;
-  /** The Notifications that have changed since `resolution` was made, by `getNotificationKey`. */
+  /** The Notifications that have changed since `resolution` was computed, by `getNotificationKey`. */
   readonly edited: Map<string, NotificationIdentity>;
   resolution: RuleResolution;
   readonly knownRules: RuleCache;

@@ -2,19 +2,20 @@ import type { ClusterRecord } from "../fleet/record.ts";
 import type { TargetSet } from "../notification/rule.ts";
 import type { CoreState } from "./core-state.ts";
 
-/** How many of some clusters may be offline. */
+/** How many clusters of one target may be offline. */
 export interface OfflineAllowance {
   /** Equal for the clusters that count together. */
   readonly key: string;
   readonly maxOffline: number | string;
 }
 
-/** A cache, because the rules of a namespace stay the same until a Notification changes. */
+/** The rules of a namespace stay the same until a Notification changes. */
 const targetSetsCache = new WeakMap<object, readonly TargetSet[]>();
 
 /**
- * The `maxOffline` that applies to a cluster; undefined if it must always be online. The reader's `own` targets go first. But a fleet
- * whose clusters come and go says so for its statuses and its chat, and that must keep its pager and its gauge quiet too.
+ * The `maxOffline` that applies to a cluster; undefined if it must always be online. The caller's `own` targets take precedence.
+ * But other rules count too: a fleet whose clusters are often offline sets `maxOffline` for its statuses and its chat, and that
+ * must also apply to its pager and its gauge.
  */
 export function findOfflineAllowance(
   { notifications, targetMatcher, inventory }: CoreState,

@@ -12,12 +12,12 @@ import { restoreGitRepoMemory } from "./restored-memory.ts";
 
 interface GitRepoOutages {
   readonly all: readonly Downtime[];
-  /** Those that can show an outage of their cluster, by its key. */
+  /** Those that can indicate an outage of their cluster, by the cluster's key. */
   readonly byCluster: ReadonlyMap<string, readonly Downtime[]>;
 }
 
 /**
- * What is down in a namespace, for the landings of `repo`. Other namespaces are left out, because a tenant must neither learn of
+ * Finds what is down in a namespace, for the landings of `repo`. Other namespaces are excluded, because a tenant must neither see
  * their apps nor change their reports.
  */
 export function createOutageFinder(
@@ -25,7 +25,7 @@ export function createOutageFinder(
   { namespace, repo }: Pick<GitRepoRecord, "namespace" | "repo">,
   now: number,
 ): Outages {
-  // A pass asks once for each failing cluster, so the healthy GitRepos are sorted out only once.
+  // `isUnchangedAppDown` is called once for each failing cluster, so the healthy GitRepos are filtered out only once.
   let unhealthy: readonly GitRepoRecord[] | undefined;
   const isUnhealthy = (it: GitRepoRecord) =>
     it.namespace === namespace && !it.deleting && getGitRepoOutages(state, it.uid, now).byCluster.size > 0;
@@ -42,7 +42,10 @@ export function createOutageFinder(
   };
 }
 
-/** The ledgers of the bundle's own GitRepo say what a landing has changed. Without one, any landing of its repository may have. */
+/**
+ * The ledgers of the bundle's own GitRepo record what a landing has changed. Without a ledger, any landing of its repository may
+ * have changed the bundle.
+ */
 function mayHaveTouched(
   { delivery }: CoreState,
   { repo, commit }: { readonly repo: string; readonly commit: string },
@@ -58,7 +61,7 @@ function mayHaveTouched(
   return matched.some((it) => mayHaveChanged(it) && it.bundles?.includes(bundle) !== false);
 }
 
-/** A cache, because in an outage each stream asks about each GitRepo. An entry holds until its GitRepo is tracked again. */
+/** In an outage, each stream looks up each GitRepo. An entry is valid until its GitRepo is tracked again. */
 const cache = new WeakMap<GitRepoRecord, GitRepoOutages & { readonly revision: string }>();
 
 function getGitRepoOutages(state: CoreState, uid: string, now: number): GitRepoOutages {
@@ -68,7 +71,7 @@ function getGitRepoOutages(state: CoreState, uid: string, now: number): GitRepoO
   const revision = `${tracked?.trackedMs} ${tracked?.version}`;
   const cached = cache.get(view.gitRepo);
   if (cached?.revision === revision) return cached;
-  // After a start, a neighbour may not have had its first verdict yet. Its stored memory knows since when its apps are down.
+  // After a start, another GitRepo may not have been evaluated yet. Its stored memory records since when its apps are down.
   const memory = tracked ?? restoreGitRepoMemory(state, view.gitRepo) ?? newMemory();
   if (tracked === undefined) updateMemory(memory, view, now);
   const outages = { ...collectOutages(memory), revision };
@@ -82,7 +85,7 @@ function collectOutages({ deployments, bundlesByName, trackedMs }: RolloutMemory
     const hasRun = it.hasRun || it.changedBy === "" || it.earlier !== null;
     return sinceMs === Infinity ? [] : { bundle: it.bundleName, cluster: getClusterKey(it), sinceMs, hasRun };
   });
-  // New work can fail by itself. And the bundle of a parent folder fails along with its children, whose resources it has too.
+  // New content can fail by itself. And the bundle of a parent folder fails along with its children, whose resources it includes.
   const indicative = all.filter((it) => it.hasRun && !hasChildBundles(bundlesByName.get(it.bundle), bundlesByName));
   return { all, byCluster: Map.groupBy(indicative, (it) => it.cluster) };
 }

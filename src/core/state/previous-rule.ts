@@ -14,13 +14,17 @@ import type { CoreState } from "./core-state.ts";
 import { getNotificationKey } from "./notification-set.ts";
 import { isRuleForStream } from "./rule-for-deleted-git-repo.ts";
 
-// Makes the rule by which a receiver gets the end of a failure, after the configuration has changed. A tenant that may write its
-// Deliveries could forge what is stored there. So that is parsed as a Notification of its namespace, and gets no more than one would.
+// Rebuilds the rule with which a receiver gets the recovery from a failure, after the configuration has changed. A tenant that
+// may write its Deliveries could forge what is stored there. So the stored data is parsed as a Notification of the tenant's
+// namespace, and gets no more privileges than one.
 
-/** The rule that this process has paged by. It also covers a ClusterNotification in a tenant's namespace, whose fields are not stored. */
+/**
+ * The rule with which this process has paged. It also covers a ClusterNotification in a tenant's namespace, whose fields are not
+ * stored.
+ */
 const pagingRules = new WeakMap<AlertedReceiver, Rule>();
 
-/** The record of the receiver that has just got the stream's failure. */
+/** The record of the receiver that has just received the stream's failure. */
 export function describeReceiver({ identity, thread }: StreamState, rule: Rule, secretsHash?: string): AlertedReceiver {
   const named = buildAlertedReceiver(rule, identity);
   const receiver = { ...named, thread: thread ?? undefined, secretsHash: named.pager && secretsHash };
@@ -35,15 +39,15 @@ export function withSecretsHash(receiver: AlertedReceiver, secretsHash: string |
 }
 
 /**
- * The rule of a stream that has none in effect, for the end of its failure. A pager goes first. The other receivers get a copy
- * of the end (core/active-rules/previous-receivers.ts).
+ * The rule for resolving the failure of a stream that has no rule in effect. A pager takes precedence. The other receivers get a
+ * copy of the message (`core/active-rules/previous-receivers.ts`).
  */
 export function findResolveRule(state: CoreState, stream: StreamState): Rule | undefined {
   const rules = (stream.alerted ?? []).flatMap((it) => rebuildPreviousRule(state, stream, it) ?? []);
   return rules.findLast((it) => isPager(it.config)) ?? rules.at(-1);
 }
 
-/** A pager keeps the request that opened its alert. The present default says whether the rule is suspended. */
+/** A pager keeps the request that opened its alert. The current default determines whether the rule is suspended. */
 export function rebuildPreviousRule(state: CoreState, stream: StreamState, receiver: AlertedReceiver): Rule | undefined {
   const { notification, gitRepoNamespace } = stream.identity;
   const current = applyStoredOverrides(state, stream, receiver);
@@ -59,7 +63,7 @@ export function rebuildPreviousRule(state: CoreState, stream: StreamState, recei
   return { ...rule, secretsHash, notification, targets, target, timing, suspended, order: "every", isPrevious: true };
 }
 
-/** Applies the remembered overrides to the present default. */
+/** Applies the stored overrides to the current default. */
 function applyStoredOverrides(state: CoreState, stream: StreamState, receiver: AlertedReceiver): Rule | undefined {
   const { resolution } = state.notifications;
   const { identity, queue } = stream;
@@ -68,7 +72,7 @@ function applyStoredOverrides(state: CoreState, stream: StreamState, receiver: A
     .listVisibleIn(namespace)
     .filter((it) => !receiver.isAdded && getNotificationKey(it.identity) === getNotificationKey(notification));
   const overrides = receiver.overrides.flatMap(({ name, written: spec }, index) => {
-    // Of two overrides, the first was the workspace's. `getRulesForLevels` asks only whether a level selects all GitRepos or
+    // Of two overrides, the first was the workspace's. `getRulesForLevels` checks only whether a level selects all GitRepos or
     // some.
     const selection = index === 0 ? {} : { gitRepos: { names: ["some"] } };
     return parseLevel({ namespace, name }, { overrides: notification.name, ...selection, destinations: [spec] });

@@ -36,7 +36,7 @@ export function keepLastLabels({ notifications: { lastLabels } }: CoreState, { n
 
 /**
  * The rule that the GitRepo would have now. After a restart its labels are unknown. The stream then proves that they matched the
- * Notification that has its destination, unless several could be that one.
+ * Notification that has its destination, unless several Notifications could be that one.
  */
 function findCurrentRule({ notifications }: CoreState, identity: StreamIdentity & { repo: string }): Rule | undefined {
   const { resolution, lastLabels } = notifications;
@@ -55,7 +55,7 @@ function findCurrentRule({ notifications }: CoreState, identity: StreamIdentity 
   return findStreamRule(resolution.getRulesForLevels([...selecting], gitRepo).rules, identity);
 }
 
-/** The history of a stage that clusters gave has no written rule of its own. */
+/** The history of a cluster stage has no configured rule of its own. */
 function findStreamRule(rules: readonly Rule[], identity: StreamIdentity): Rule | undefined {
   const { target } = identity;
   const own = rules.find((it) => isRuleForStream(it, identity));

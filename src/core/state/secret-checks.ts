@@ -4,10 +4,10 @@ import type { SecretNeed } from "./secret-needs.ts";
 const recheckMs = 60_000;
 /** A Secret that does not work is read more often. With the pause between two statuses, a repair then shows within a minute. */
 const recheckFailedMs = 15_000;
-/** The needs in one effect. They are read one after the other, so that many tenants make no burst on the API server. */
+/** The needs in one effect. They are read sequentially, so that many tenants do not cause a burst on the API server. */
 const needsInCheckMax = 10;
 
-/** The result of reading a need's Secrets. unknown: the API server gave no answer about them. */
+/** The result of reading a need's Secrets. unknown: the request to the API server was inconclusive. */
 export type SecretCheck = { readonly kind: "usable" } | { readonly kind: "unusable" | "unknown"; readonly reason: string };
 
 /** By `SecretNeed.key`. */
@@ -15,19 +15,19 @@ export type SecretResults = ReadonlyMap<string, SecretCheck>;
 
 interface SecretState {
   readonly need: SecretNeed;
-  /** null until the first answer. */
+  /** null until the first result. */
   check: SecretCheck | null;
   dueMs: number;
 }
 
-/** What is known of the Secrets that the rules need, and when each is read again. At most one effect is in flight. */
+/** The state of the Secrets that the rules need, and when each is read again. At most one effect is in flight. */
 export class SecretChecks {
   /** By `SecretNeed.key`. */
   #states = new Map<string, SecretState>();
   #isInFlight = false;
   #dueMs = Infinity;
 
-  /** Follows exactly these needs from now on. A new one is due at once. */
+  /** Replaces the tracked needs. A new one is due immediately. */
   setNeeds(needs: Iterable<SecretNeed>): void {
     const before = this.#states;
     this.#states = new Map([...needs].map((need) => [need.key, before.get(need.key) ?? { need, check: null, dueMs: 0 }]));
@@ -44,7 +44,7 @@ export class SecretChecks {
     return this.#isInFlight ? Infinity : this.#dueMs;
   }
 
-  /** The needs to read now, the longest overdue first. They are in flight until `answer`. */
+  /** The needs to read now, the longest overdue first. They are in flight until `applyResults`. */
   takeDue(now: number): readonly SecretNeed[] {
     if (now < this.dueMs) return [];
     this.#isInFlight = true;
@@ -52,7 +52,7 @@ export class SecretChecks {
     return due.slice(0, needsInCheckMax).map((it) => it.need);
   }
 
-  /** Takes the answers, and returns each check that has changed with the one before it. */
+  /** Applies the results, and returns each check that has changed, together with its previous value. */
   applyResults(
     results: SecretResults,
     now: number,
@@ -62,7 +62,7 @@ export class SecretChecks {
       const known = this.#states.get(key);
       if (known === undefined) return [];
       const before = known.check;
-      // An outage of the API server says nothing about a Secret, so the last real answer stays.
+      // An outage of the API server proves nothing about a Secret, so the last real result stays.
       const after = result.kind === "unknown" ? (before ?? result) : result;
       known.check = after;
       known.dueMs = now + (result.kind === "usable" ? recheckMs : recheckFailedMs);

@@ -9,7 +9,7 @@ import { ClusterStages } from "./cluster-stages.ts";
 import { StageResolver } from "./stage-resolver.ts";
 
 interface CacheEntry {
-  /** With these two, a change of the names or of the number of BundleDeployments is noticed. */
+  /** These two fields detect a change of the names or of the number of BundleDeployments. */
   readonly names: GitRepoRecord["bundleApps"];
   readonly deploymentCount: number;
   /** By `TargetSet.key`. */
@@ -17,22 +17,22 @@ interface CacheEntry {
 }
 
 interface ResolverRequest {
-  /** Its GitRepo has the names of its apps. */
+  /** Its GitRepo includes the app names. */
   readonly view: GitRepoView;
   readonly targets: TargetSet;
   readonly sources: () => StageSources;
 }
 
-/** Keeps each GitRepo's `StageResolver` until something that it depends on changes. A rollout changes none of that. */
+/** Caches each GitRepo's `StageResolver` until something that it depends on changes. A rollout changes none of that. */
 export class StageResolverCache {
   readonly #inventory: Inventory;
-  /** These are not the state's own claims, which note the time at which a cluster moves. */
+  /** Separate from the state's own matcher, which records the time at which a cluster moves. */
   readonly #matcher = new TargetMatcher();
   /** By `StageSources.key`. */
   readonly #clusters = new Map<string, ClusterStages>();
   /** By GitRepo uid. */
   readonly #entries = new Map<string, CacheEntry>();
-  /** The answers of app-clusters.ts. Each depends on many GitRepos, so all are dropped when any staging changes. */
+  /** The results of app-clusters.ts. Each depends on many GitRepos, so all are dropped when any resolver changes. */
   readonly appClusters = new Map<string, ReadonlySet<string>>();
 
   constructor(inventory: Inventory) {
@@ -63,7 +63,7 @@ export class StageResolverCache {
     return clusters;
   }
 
-  /** Takes a change of Fleet's objects that concerns the GitRepo `uid`. `before` is the record that it has replaced. */
+  /** Handles a change of Fleet's objects that affects the GitRepo `uid`. `before` is the record that it has replaced. */
   applyChange(uid: string, { before, change }: { before: FleetRecord | undefined; change: RecordChange }): void {
     const after = change.kind === "put" ? change.record : undefined;
     const isProvisional = [...(this.#entries.get(uid)?.bySet.values() ?? [])].some((it) => it.fleetTargets.isProvisional);
@@ -75,7 +75,7 @@ export class StageResolverCache {
     this.appClusters.clear();
   }
 
-  /** Forgets all after a Notification changed, because its targets can give stages. */
+  /** Clears the cache after a Notification changed, because its targets can define stages. */
   clear(): void {
     this.#matcher.clear();
     this.#clusters.clear();
@@ -84,7 +84,7 @@ export class StageResolverCache {
 }
 
 function hasSameStageInputs(before: FleetRecord | undefined, after: FleetRecord | undefined): boolean {
-  // A Job comes and goes with each commit, and places nothing.
+  // A Job is created and deleted with each commit, and does not affect stages.
   if (before === undefined || after === undefined) return (before ?? after)?.kind === "Job";
   if (before.kind === "Bundle" && after.kind === "Bundle") return isSameValue(before.stageTargets, after.stageTargets);
   if (before.kind !== "Cluster" || after.kind !== "Cluster") return after.kind !== "ClusterGroup";

@@ -13,9 +13,9 @@ import type { EffectiveTargets } from "./fleet-targets.ts";
 const stagesMax = 20;
 
 export interface StageResolverSources {
-  /** Its GitRepo has the names of its apps. */
+  /** Its GitRepo includes the app names. */
   readonly view: GitRepoView;
-  /** As a Notification has written them. */
+  /** As configured in a Notification. */
   readonly targets: TargetSet;
   readonly matchTarget: TargetPartition["matchTarget"];
   readonly clusters: ClusterStages;
@@ -27,7 +27,9 @@ export class StageResolver implements StageFinder {
   readonly fleetTargets: EffectiveTargets;
   /** By the cluster's stage, then by the target and the app's own stage. */
   readonly #cache = new Map<ClusterStage, Map<string, Stage>>();
-  /** True if the clusters give too many names, as with `env: prod-117`. Each then counts only with its usual word. */
+  /**
+   * True if the clusters have too many stage names, as with `env: prod-117`. Each name is then reduced to its well-known word.
+   */
   #isCoarse = false;
   readonly #appStage: string;
   readonly #configured: ReadonlySet<string>;
@@ -35,7 +37,7 @@ export class StageResolver implements StageFinder {
   /** By target, then by bundle. */
   readonly #stages: ReadonlyMap<string, ReadonlyMap<string, readonly Stage[]>>;
   readonly #byTarget = new Map<string, readonly Stage[]>();
-  /** The stages that clusters give to the unnamed target, in their order. A stage that is called like a target is left out. */
+  /** The stages of the unnamed target's clusters, in stage order. A stage with the same name as a target is excluded. */
   readonly clusterStages: readonly string[];
   /** True if the unnamed target has BundleDeployments that are in none of `clusterStages`. */
   readonly hasOthers: boolean;
@@ -80,7 +82,7 @@ export class StageResolver implements StageFinder {
     return target === "" ? this.#clusterStagesByBundle.get(bundle) : undefined;
   }
 
-  /** The written target that has a BundleDeployment; undefined if none does. */
+  /** The configured target that has a BundleDeployment; undefined if none does. */
   findTarget(deployment: DeploymentLocation): string | undefined {
     return this.#sources.matchTarget(deployment)?.target;
   }
@@ -108,14 +110,16 @@ export class StageResolver implements StageFinder {
     };
   }
 
-  /** The stages of all clusters in the GitRepo's namespace, without those that only Fleet's targets give. Costs O(clusters). */
+  /**
+   * The stages of all clusters in the GitRepo's namespace, except those that come only from Fleet's targets. Costs O(clusters).
+   */
   listNamespaceStages(): ReadonlySet<string> {
     const { view, clusters } = this.#sources;
     const own = [...view.clusters()].filter((it) => it.namespace === view.gitRepo.namespace);
     return new Set(own.map((it) => this.#getName(clusters.getForCluster(it))));
   }
 
-  /** The stage that the clusters give, if all BundleDeployments of the unnamed target have the same. */
+  /** The clusters' stage, if all BundleDeployments of the unnamed target have the same one. */
   get onlyStage(): string | undefined {
     return this.clusterStages.length === 1 && !this.hasOthers ? this.clusterStages[0] : undefined;
   }
@@ -130,7 +134,7 @@ export class StageResolver implements StageFinder {
     return this.#appStage !== "";
   }
 
-  /** Turns `matchTarget` of the written targets into that of a set from `addStageTargets`. */
+  /** Converts the matcher of the configured targets into the matcher of a set from `addStageTargets`. */
   createStageMatcher(set: TargetSet, matchTarget: TargetPartition["matchTarget"]): TargetPartition["matchTarget"] {
     const matches = new Map(
       listStageTargets(set).map((target): [string, TargetMatch] => [target, { ...unnamedTargetMatch, target }]),
@@ -160,7 +164,7 @@ export class StageResolver implements StageFinder {
   }
 }
 
-/** The written targets, with one more for each of these stages. Those have the settings of the unnamed target. */
+/** The configured targets, with one more for each of these stages. The added ones have the settings of the unnamed target. */
 export function addStageTargets(configured: TargetSet, stages: readonly string[]): TargetSet {
   const targets = configured.targets.flatMap((it) => (it.name === "" ? [...stages.map((name) => ({ ...it, name })), it] : it));
   return { key: `${configured.key}\n${stages.join()}`, targets, configured };

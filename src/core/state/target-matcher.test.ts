@@ -38,7 +38,7 @@ class Fleet {
 const prodGroup = { spec: { selector: { matchLabels: { stage: "prod" } } } };
 
 describe("which target has which cluster", () => {
-  test("the first matching target claims a cluster; unclaimed clusters belong to the unnamed target", () => {
+  test("a cluster belongs to the first matching target, or else to the unnamed target", () => {
     const fleet = new Fleet();
     fleet.put("ClusterGroup", "prod", prodGroup);
     fleet.put("Cluster", "c1", { labels: { stage: "prod" } });
@@ -47,7 +47,7 @@ describe("which target has which cluster", () => {
     expect(fleet.claimOn("c2", 0)?.target).toBe("");
   });
 
-  test("a cluster moves when its labels or a group change, and says when and from where", () => {
+  test("a cluster moves when its labels or a group change, and the match records when and from where", () => {
     const fleet = new Fleet();
     fleet.put("Cluster", "c1", { labels: { stage: "prod" } });
     expect(fleet.claimOn("c1", 1_000)).toMatchObject({ target: "one", movedMs: -Infinity });

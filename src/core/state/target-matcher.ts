@@ -8,18 +8,17 @@ import { type TargetMatch, unnamedTargetMatch } from "../verdict/scope.ts";
 
 /** Clusters whose target is cached, per set of targets, at about 150 bytes each. A full cache is cleared. */
 const matchesMax = 20_000;
-/** An edit of targets leaves their former set behind. */
+/** Each edit of targets leaves the previous set in the cache. */
 const setsMax = 10_000;
 
 interface CachedMatch extends TargetMatch {
-  /** The inputs of the claim: while both stay the same, so does the target. */
+  /** The inputs of the match: while both stay the same, so does the target. */
   readonly cluster: ClusterRecord;
   readonly groupsVersion: number;
 }
 
 /**
- * Assigns clusters to targets. Each claim is cached, so a cluster is matched again only when it or a ClusterGroup changes.
- *
+ * Assigns clusters to targets. Each match is cached, so a cluster is matched again only when it or a ClusterGroup changes.
  * - A cluster that **moves** between targets restarts the settle time of both. Labels are changed in several steps, and an
  *   intermediate state must not be reported as an outcome.
  * - A **deleted** cluster keeps its target until its BundleDeployments are gone too, so its last errors affect no other target.
@@ -79,7 +78,7 @@ export class TargetMatcher {
   }
 }
 
-/** The first target that matches claims the cluster; the last one matches all. */
+/** The first target that matches the cluster. The last target matches all clusters. */
 export function findClusterTarget(
   { targets }: TargetSet,
   subject: { cluster: ClusterRecord; groups: ReadonlySet<string> },

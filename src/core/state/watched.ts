@@ -1,12 +1,15 @@
 import type { WatchedInterval } from "../gate/observation.ts";
 import { WakeTimers } from "../delivery/stream/wake-timers.ts";
 
-/** The time span that the watches are known to cover. Gates count by it, because the clock also runs while a watch is cut. */
+/**
+ * The time interval that the watches are known to cover. Gates measure time with it, because the clock also runs while a watch is
+ * down.
+ */
 export interface WatchCoverage {
   interval: WatchedInterval;
   /**
-   * GitRepos to judge once `interval` reaches their time, and `clustersWakeKey`. At `soonestMs`, the caller of the core tests
-   * whether a quiet watch is alive.
+   * GitRepos to evaluate once `interval` reaches their time, and `clustersWakeKey`. At `soonestMs`, the caller of the core tests
+   * whether an idle watch is alive.
    */
   readonly wakes: WakeTimers;
 }

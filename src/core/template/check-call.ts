@@ -1,7 +1,7 @@
 import { listFieldNames, type ValueShape } from "./shape.ts";
 import type { CallExpression, HelperName } from "./syntax.ts";
 
-/** The static shapes of a helper's arguments; null for an argument that was already refused. */
+/** The static shapes of a helper's arguments; null for an argument that was already rejected. */
 type Shapes = readonly (ValueShape | null)[];
 
 const text: ValueShape = { kind: "text" };
@@ -50,7 +50,7 @@ export function checkHelperCall(
 
 interface TwoArguments {
   readonly one: ValueShape;
-  /** null if the second argument was already refused. */
+  /** null if the second argument was already rejected. */
   readonly other: ValueShape | null;
   /** The first argument as the template writes it. */
   readonly name: string;

@@ -27,14 +27,14 @@ export function checkTemplate(
   return checker.problems.toSorted((a, b) => a.line - b.line || a.column - b.column);
 }
 
-/** The fields that a valid template reads, each with its first use. A field is known by its own object within `shape`. */
+/** The fields that a valid template reads, each with its first use. A field is identified by its own object within `shape`. */
 export function findTemplateReads(source: string, shape: ValueShape): ReadonlyMap<ValueShape, TextPosition> {
   const checker = new Checker({ escaping: escapings["text/plain"], root: shape, problems: [] });
   checker.checkNodes(parseTemplate(source).template, { contexts: [shape], eachDepth: 0 }, jsonStart);
   return checker.reads;
 }
 
-/** `contexts[0]` is the shape of `this`. A shape is null if its expression was already refused. */
+/** `contexts[0]` is the shape of `this`. A shape is null if its expression was already rejected. */
 interface Scope {
   readonly contexts: readonly (ValueShape | null)[];
   readonly eachDepth: number;
@@ -174,7 +174,7 @@ class Checker {
   }
 }
 
-/** "There is no field …", with a suggestion: a similar name, or the same name elsewhere in the context. */
+/** "Unknown field …", with a suggestion: a similar name, or the same name elsewhere in the context. */
 function describeUnknownField(
   path: PathExpression,
   { root, shape, part, reached }: { root: ValueShape; shape: ValueShape; part: string; reached: string },

@@ -17,7 +17,7 @@ const script = `
   process.stdout.write(JSON.stringify({ generates, text, problems: checkTemplate("{{x}}", { contentType: "text/plain" }).length }));
 `;
 
-test("templates are parsed, checked and rendered in a process that refuses to generate code from strings", () => {
+test("templates are parsed, checked and rendered in a process that forbids code generation from strings", () => {
   const flags = ["--disallow-code-generation-from-strings", "--input-type=module", "--eval", script];
   const output = execFileSync(process.execPath, flags, { cwd: fileURLToPath(new URL(".", import.meta.url)), encoding: "utf8" });
   expect(JSON.parse(output)).toEqual({ generates: false, text: "abcdefg", problems: 1 });

@@ -82,13 +82,13 @@ describe("hostile templates and data", () => {
     );
   });
 
-  test("loops in loops end at the budget of steps", () => {
+  test("nested loops stop at the step limit", () => {
     const data = { l: Array.from({ length: 100 }, (_, index) => index) };
     const source = `${"{{#each @root.l}}".repeat(8)}x${"{{/each}}".repeat(8)}`;
     expect(problemOf(source, "text", data)).toMatch(/^TemplateBudget .* more than 50000 steps/);
   });
 
-  test("text that grows ends at the budget of output", () => {
+  test("growing text stops at the output limit", () => {
     const data = { s: "*".repeat(100_000), l: [1, 2, 3] };
     expect(problemOf("{{#each l}}{{@root.s}}{{/each}}", "text", data)).toMatch(/^TemplateBudget .* more than 262144 characters/);
     const nested = `${"(md ".repeat(40)}s${")".repeat(40)}`;
@@ -99,7 +99,7 @@ describe("hostile templates and data", () => {
     expect(problemOf("{{s}}", "text", { s: "x".repeat(1_000_000) })).toMatch(/^TemplateBudget/);
   });
 
-  test("deep nesting is refused before it is walked", () => {
+  test("deep nesting is rejected before it is walked", () => {
     for (const source of [
       `${"{{#if s}}".repeat(1_500)}${"{{/if}}".repeat(1_500)}`,
       `{{#if s}}${"{{else if s}}".repeat(2_000)}{{/if}}`,
@@ -132,7 +132,7 @@ describe("hostile templates and data", () => {
     }
   });
 
-  test("whatever the source, the outcome is text or a TemplateError with a place in it", () => {
+  test("for any source, the result is text or a TemplateError with a position", () => {
     const piece = fc.constantFrom(
       "{{",
       "}}",

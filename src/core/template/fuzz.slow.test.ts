@@ -8,10 +8,13 @@ import { renderTemplate } from "./evaluate.ts";
 import { compileTemplate } from "./parse-template.ts";
 import { TemplateError } from "./template-problem.ts";
 
-/** Of CPU time, to which a busy machine adds nothing. The budgets keep it below some 50 ms. */
+/** CPU time, which a busy machine does not increase. The budgets keep it below about 50 ms. */
 const renderMsMax = 2_000;
 
-/** Renders hostile data by a hostile template: text within its budget or a TemplateError, soon, and nothing else happens. */
+/**
+ * Renders hostile data with a hostile template. Expects text within the budget or a TemplateError, quickly and without side
+ * effects.
+ */
 function survives(source: string, context: object, escaping: Escaping): "text" | "error" {
   const prototypes = prototypeNames();
   const before = process.cpuUsage();
@@ -72,7 +75,7 @@ const { value: hostileValue } = fc.letrec<{ value: unknown }>((tie) => ({
 }));
 const hostileData = fc.array(fc.tuple(names, hostileValue), { maxLength: 6 }).map((entries) => objectOf(entries));
 
-/** With `__proto__` as a name of its own, as JSON.parse makes it. */
+/** With `__proto__` as an own property, as JSON.parse creates it. */
 function objectOf(entries: readonly (readonly [string, unknown])[]): object {
   const made = {};
   for (const [name, value] of entries) {
@@ -130,7 +133,7 @@ const { node } = fc.letrec<{ node: string; expression: string }>((tie) => ({
       .map(([block, it, body]) => `{{#${block} ${it}}}${body.join("")}{{else}}-{{/${block}}}`),
   ),
 }));
-/** Pieces of Handlebars in any order, and letters that no template should have: no language at all. */
+/** Fragments of Handlebars in any order, and characters that no template should have. */
 const noTemplate = fc
   .array(
     fc.oneof(
@@ -185,7 +188,7 @@ const hostileTemplate = fc.array(node, { maxLength: 6 }).map((it) => it.join("")
 const escapings = fc.constantFrom<Escaping>("text", "json", "url", "markdown");
 
 describe("hostile templates over hostile data", () => {
-  test("end as text within the budget or as an error with a place, run no code, and change nothing", () => {
+  test("produce text within the budget or an error with a position, run no code, and change nothing", () => {
     const seen = { text: 0, error: 0 };
     fc.assert(
       fc.property(hostileTemplate, hostileData, escapings, (source, data, escaping) => {
@@ -219,7 +222,7 @@ describe("hostile templates over hostile data", () => {
     for (const escaping of ["text", "json", "url", "markdown"] as const) survives(source, data, escaping);
   });
 
-  test("data nested as deep as allowed is printed; deeper is an error that says so", () => {
+  test("data nested as deep as allowed is printed; deeper data gives an error about the depth", () => {
     const allowed = { x: nested(limits.templateDataDepthMax - 1) };
     expect(survives("{{json x}}{{x}}", allowed, "text")).toBe("text");
     expect(() => renderTemplate(compileTemplate("{{json x}}"), { context: { x: nested(1_000) }, escaping: "text" })).toThrow(
@@ -238,7 +241,7 @@ describe("hostile templates over hostile data", () => {
     expect(seen.error).toBeGreaterThan(500);
   });
 
-  test("check ends soon with problems that have a place, whatever the template", () => {
+  test("check finishes quickly for any template, with problems that have a position", () => {
     fc.assert(
       fc.property(
         fc.oneof(hostileTemplate, noTemplate),

@@ -37,7 +37,7 @@ afterEach(() => {
   utils.escapeExpression = originalEscape;
 });
 
-/** Handlebars itself, with our escaping in the place of its own. */
+/** Handlebars itself, with our escaping instead of its own. */
 function oracle(source: string, escaping: Escaping, data: object): string {
   const handlebars = Handlebars.create();
   for (const name of helperNames) {
@@ -55,7 +55,7 @@ function oracle(source: string, escaping: Escaping, data: object): string {
   return handlebars.compile(source)(data);
 }
 
-/** Every format that escapes refuses `{{{x}}}` and `{{&x}}`. */
+/** Every format that escapes rejects `{{{x}}}` and `{{&x}}`. */
 function withoutRaw(source: string): string {
   return source.replaceAll(/\{\{\{(.*?)\}\}\}|\{\{&(.*?)\}\}/g, "{{$1$2}}");
 }
@@ -89,13 +89,13 @@ describe("the supported language renders as Handlebars does", () => {
     expect(render(withoutRaw(source), "markdown")).toBe(oracle(withoutRaw(source), "markdown", context));
   });
 
-  test("null in a list, where Handlebars puts an empty object in the place of the context", () => {
+  test("null in a list, where Handlebars uses an empty object as the context", () => {
     const data = { list: [null, 1], n: 1 };
     const source = "{{#each list}}[{{this}}{{#if @root.n}}{{this}}{{../n}}{{/if}}]{{/each}}";
     expect(render(source, "text", data)).toBe(oracle(source, "text", data));
   });
 
-  test("but for two unescaped numbers at the beginning, which Handlebars adds up", () => {
+  test("except for two unescaped numbers at the beginning, which Handlebars adds up", () => {
     expect(oracle("{{{n}}}{{{n}}}", "text", { n: 3 })).toBe("6");
     expect(render("{{{n}}}{{{n}}}", "text", { n: 3 })).toBe("33");
   });
@@ -134,7 +134,7 @@ describe("the supported language renders as Handlebars does", () => {
   });
 });
 
-// -- Random templates of the supported language, with names that are there.
+// -- Random templates of the supported language, with names that exist.
 
 interface Shape {
   readonly scalars: readonly string[];

@@ -45,8 +45,8 @@ export function compileTemplate(source: string): Template {
 }
 
 /**
- * Parses `{"text": {{json summary}}}` too. Handlebars refuses it, because it reads the last three braces as the end of a `{{{`.
- * Only after that error, a brace that follows a tag is taken as text. A source that Handlebars can parse is never changed.
+ * Parses `{"text": {{json summary}}}` too. Handlebars rejects it, because it reads the last three braces as the end of a `{{{`.
+ * Only after that error, a brace that follows a tag is treated as text. A source that Handlebars can parse is never changed.
  */
 function parseBraces(source: string, mask: string): hbs.AST.Program {
   try {
@@ -64,8 +64,9 @@ function buildTooDeepProblem(position: TextPosition): TemplateProblem {
 }
 
 /**
- * Finds the position at which the nesting is too deep for the parser. Counts open blocks, links of else chains (taken as open to
- * the end) and the brackets of one tag. An estimate is enough, so tags are known by their first characters, even in comments.
+ * Finds the position at which the nesting is too deep for the parser. Counts open blocks, links of else chains (treated as open
+ * to the end) and the brackets of one tag. An estimate is enough, so tags are recognised by their first characters, even in
+ * comments.
  */
 function findOpenBlocksOverflow(source: string): TextPosition | null {
   let blocks = 0;

@@ -126,7 +126,7 @@ class Reader {
     return null;
   }
 
-  /** Returns null if the number of arguments is wrong or an argument was refused. */
+  /** Returns null if the number of arguments is wrong or an argument was rejected. */
   #readParameters(call: Call, name: string): readonly Expression[] | null {
     const isBinary = binaryHelpers.has(name);
     if (call.params.length !== (isBinary ? 2 : 1)) {

@@ -9,7 +9,7 @@ import {
 
 /** The static type of a value, with enough detail to check the field names that follow it. */
 export type ValueShape =
-  /** `values`: all that the text can be, if that is a closed list. */
+  /** `values`: the possible values, if the text is an enum. */
   | { readonly kind: "text"; readonly values?: readonly string[] }
   | { readonly kind: "number" | "boolean" | "nothing" }
   | { readonly kind: "list"; readonly item: ValueShape }
@@ -41,7 +41,7 @@ export const statusShape: ValueShape = toValueShape(z.toJSONSchema(statusContext
 /** The data for the body of a pull request's comment. */
 export const commentShape: ValueShape = toValueShape(z.toJSONSchema(commentDataSchema) as JsonSchema);
 
-/** The data for the templates of a webhook's follow-up, which remembers values of these names. */
+/** The data for the templates of a webhook's follow-up. `names` are the keys of its `remember`. */
 export function buildFollowUpShape(names: readonly string[]): ValueShape {
   const remembered: ValueShape = { kind: "object", fields: new Map(names.map((it) => [it, { kind: "text" }])) };
   return {
@@ -69,7 +69,7 @@ export function listFieldNames(shape: ValueShape): readonly string[] {
   return shape.kind === "list" || shape.kind === "text" ? ["length"] : [];
 }
 
-/** Every field of the context by its full name, the shallow ones first: `gitRepo.name`. Items of lists are left out. */
+/** Every field of the context by its full name, the shallow ones first: `gitRepo.name`. Items of lists are omitted. */
 export function listFullFieldNames(shape: ValueShape): readonly string[] {
   const names: string[] = [];
   const open: { prefix: string; shape: ValueShape }[] = [{ prefix: "", shape }];

@@ -36,8 +36,8 @@ function escapeLineStart(line: string): string {
 }
 
 /**
- * A fenced block that its text cannot leave: the fence is longer than any run of backticks inside. "<!--" is broken up, so that a
- * search in the raw page cannot take the text for one of our markers.
+ * A fenced block that its text cannot break out of: the fence is longer than any run of backticks inside. "<!--" is broken up, so
+ * that a search in the raw page cannot mistake the text for one of our markers.
  */
 export function formatFencedBlock(text: string, language: "text" | "yaml" = "text"): string {
   let longest = 2;

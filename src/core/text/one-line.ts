@@ -19,12 +19,12 @@ export function toOneLine(text: string, max = 8_192): string {
   return stripInvisible(text.slice(0, max).replaceAll(/[\s\u0085]+/gu, " ")).trim();
 }
 
-/** As `toOneLine`, but nothing invisible stays, because two names that look the same must be the same. */
+/** Like `toOneLine`, but removes all invisible characters, because two names that look the same must be equal. */
 export function toOneLineName(text: string, max?: number): string {
   return toOneLine(text, max).replaceAll(/\p{Cf}/gu, "");
 }
 
-/** As `toOneLine`, but keeps line ends (as "\n") and tabs: for fenced blocks. */
+/** Like `toOneLine`, but keeps tabs and line breaks, which become line feeds. For fenced blocks. */
 export function toPrintable(text: string): string {
   return stripInvisible(text.replaceAll(/\r\n?|[\u0085\u2028\u2029]/gu, "\n"));
 }

@@ -12,7 +12,7 @@ export interface ShellVariable {
   readonly suffix?: string;
 }
 
-/** Options by name. `true` is an option without a value, and `undefined` is left out. */
+/** Options by name. `true` is an option without a value, and `undefined` omits the option. */
 export type ShellOptions = { readonly [name: `-${string}`]: string | ShellVariable | true | undefined };
 
 export type ShellArgument = string | ShellVariable | ShellOptions;

@@ -1,11 +1,11 @@
 import { countCodePoints } from "./truncate.ts";
 
-/** A version with a commit's SHA in it, with that SHA as short as git shows it. */
+/** Shortens each commit SHA in a version to seven characters, as git does. */
 export function shortenShaInVersion(version: string): string {
   return version.replaceAll(/(?<![0-9a-z])[0-9a-f]{20,}(?![0-9a-z])/gi, (sha) => sha.slice(0, 7));
 }
 
-/** Cuts a version after one of its parts: `0.4.1-rc.121…`. A cut within a number would show another number. */
+/** Truncates a version after one of its parts: `0.4.1-rc.121…`. Truncating within a number would show a different number. */
 export function truncateVersion(version: string, max: number): string {
   const short = shortenShaInVersion(version);
   if (countCodePoints(short) <= max) return short;

@@ -2,8 +2,8 @@
 const suffixLengthMin = 4;
 
 /**
- * The candidate that was probably meant: at most a third of the characters, and no more than 3, are different; else the only one
- * that ends with the word, as GitRepoReady does with "ready". null if none is near.
+ * The candidate that was probably meant: one that differs in at most a third of the characters, and in no more than 3; otherwise
+ * the only one that ends with the word, as GitRepoReady does with "ready". null if none is close.
  */
 export function findClosestMatch(word: string, candidates: Iterable<string>): string | null {
   const all = [...candidates];

@@ -1,4 +1,4 @@
-/** Shows where something was cut off. */
+/** Marks where a text was truncated. */
 export const ellipsis = "…";
 
 /** The length of a text in code points, which we assume is the unit of GitHub's limits (github-facts §1.1). */
@@ -8,7 +8,7 @@ export function countCodePoints(text: string): number {
   return length;
 }
 
-/** Cuts a text to at most `max` code points, ending with "…" if it was longer. A surrogate pair is never split. */
+/** Truncates a text to at most `max` code points, ending with "…" if it was longer. A surrogate pair is never split. */
 export function truncate(text: string, max: number): string {
   if (text.length <= max) return text;
   const points = Array.from(text.slice(0, 2 * max + 2));

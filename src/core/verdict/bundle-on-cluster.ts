@@ -11,15 +11,15 @@ export interface BundleOnCluster {
   readonly variant: string;
   readonly stagedDeploymentId: string;
   readonly resourceCount: number;
-  /** Since when the bundle runs well on the cluster, whichever commit its label names; Infinity if it does not. */
+  /** Since when the bundle is healthy on the cluster, whichever commit its label names; Infinity if it is not. */
   readonly okMs: number;
   /** Since when all resources exist and are ready, even if some differ from git; Infinity if not, or if the agent is offline. */
   readonly runsMs: number;
   /** What the agent reports as wrong, also within the grace period. Absent for a wait, and while the agent is offline. */
   readonly symptom?: "error" | "NotReady" | "Modified" | undefined;
   readonly outage: TimedFlag;
-  /** See `loopEndMs` in tracking/health.ts. */
+  /** See `getRelapseEndMs` in tracking/health.ts. */
   readonly loopEndMs: number;
-  /** Set while the bundle lacks Pods, and at least half still serve. `message` is Fleet's. */
+  /** Set while the bundle has too few Pods, and at least half still serve. `message` is Fleet's. */
   readonly reduced?: { readonly sinceMs: number; readonly message: string } | undefined;
 }

@@ -7,9 +7,9 @@ import type { RolloutMemory } from "./tracking/memory.ts";
 const branchHeadRetryMs = 300_000;
 
 /**
- * True if Fleet is known to want this commit, even if it is older than the previous one. That is: `spec.revision` pins it, the host
- * says that it is the branch's head, or two later polls still show it and no late webhook can have set it (Fleet ≤ 0.14,
- * fleet-facts §1.3, §1.6).
+ * True if this is known to be Fleet's desired commit, even if it is older than the previous one. That is: `spec.revision` pins
+ * it, the host reports it as the branch's head, or two later polls still show it and no late webhook can have set it (Fleet ≤
+ * 0.14, fleet-facts §1.3, §1.6).
  */
 export function isDesiredCommit(memory: RolloutMemory, gitRepo: GitRepoRecord): boolean {
   const commit = memory.key?.commit ?? "";
@@ -22,8 +22,8 @@ export function isDesiredCommit(memory: RolloutMemory, gitRepo: GitRepoRecord): 
 
 /**
  * The earliest time of a useful request to the host for the branch's head; null if none is needed. Once rule A holds
- * (ready-rule.ts), the answer confirms the commit sooner than the next poll. It also shows whether a commit is wanted if polls
- * cannot.
+ * (ready-rule.ts), the response confirms the commit sooner than the next poll. It also shows whether a commit is the desired one
+ * if polls cannot.
  */
 export function getBranchHeadQueryMs(memory: RolloutMemory, gitRepo: GitRepoRecord, timer: WakeTimer): number | null {
   if (gitRepo.revision !== "" || memory.key === null || memory.key.commit === "") return null;

@@ -27,7 +27,7 @@ import type { EvaluationCache } from "./clusters/evaluation-cache.ts";
 
 export interface RolloutEvaluation {
   readonly rollout: Rollout;
-  /** The verdicts on the BundleDeployments that `rollout` sums up. */
+  /** The verdicts on the BundleDeployments that `rollout` summarizes. */
   readonly evaluated: readonly EvaluatedDeployment[];
   readonly listClusters: ClusterTally["listClusters"];
   /** When the verdict may change without a change of any object; Infinity if never. */
@@ -36,7 +36,7 @@ export interface RolloutEvaluation {
   readonly wantsBranchHeadAfterMs: number | null;
 }
 
-/** Judges the rollout on all clusters together. */
+/** Evaluates the rollout on all clusters together. */
 export function evaluateRollout(
   { view, memory, ...settings }: GitRepoToEvaluate & EvaluationSettings,
   now: number,
@@ -51,15 +51,13 @@ export function evaluateRollout(
 }
 
 /**
- * Judges the rollout in each target; the result is by target name. Pure: the same arguments give the same result. Costs O(the
+ * Evaluates the rollout in each target; the result is by target name. Pure: the same arguments give the same result. Costs O(the
  * GitRepo's BundleDeployments), however many targets share them.
- *
- * `computePhase` (phase.ts) makes the phase from the evidence that is gathered here:
- * - **deploying** while a condition of `readyRule` is broken, and during the settle time, which starts when
- *   the last part is met, and starts again after any part breaks.
+ * `computePhase` (phase.ts) derives the phase from the evidence that is gathered here:
+ * - **deploying** while a condition of `readyRule` is violated, and during the settle time, which starts when the last condition
+ *   is met, and restarts after any violation.
  * - **ready** when the settle time is over, also after a failure.
  * - **failed** if a problem will not fix itself or has outlasted its grace (find-failure.ts).
- *
  * Bundles and groups use `computePhase` too. Only a target without clusters is overruled later (reconcile/occupancy.ts).
  */
 export function evaluateTargets(
@@ -112,8 +110,8 @@ function evaluateScope(
 ): RolloutEvaluation {
   const { view, memory, timing, target } = scope;
   const found = findFailure(scope, { tally, findings }, timer);
-  // A standing failure waits for the commit's own changes, with two exceptions. A change that did not fix the failure has already
-  // had its grace, and a failure that began after the commit has no change to wait for.
+  // A pre-existing failure waits for the commit's own changes, with two exceptions. A change that did not fix the failure has
+  // already had its grace, and a failure that began after the commit has no change to wait for.
   const awaitsOwnChanges = found?.standingSinceMs !== undefined && found.hasOpenChange !== true && found.beganLater !== true;
   const { failure, isConfirming } =
     awaitsOwnChanges && found.kind !== "job"

@@ -21,7 +21,7 @@ export function applyClusterVersions(
       ? [...view.bundleDeployments.values()].filter((it) => matchTarget(it)?.target === target)
       : failing.map((it) => it.deployment);
   const versions = new Set(deployments.map((it) => it.chartVersion ?? key.commit));
-  // While a new version spreads, the old versions on the remaining clusters are not named.
+  // While a new version is being rolled out, the old versions on the remaining clusters are not named.
   if (versions.size === 0 || (phase === "deploying" && versions.has(key.commit))) return rollout;
   return { ...rollout, key: { ...key, commit: formatVersionSet(versions) } };
 }

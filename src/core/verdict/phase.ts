@@ -14,8 +14,8 @@ interface PhaseEvidence {
 }
 
 /**
- * Turns evidence into a phase, for every subject that is judged. The callers differ only in their evidence. Nothing is
- * remembered, so a subject that has failed is ready once it runs again and has settled.
+ * Derives the phase from the evidence, for everything that is evaluated. The function is stateless, so a subject that has failed
+ * is ready once it runs again and has settled.
  */
 export function computePhase({ hasFailed, isDeployed, hasSettled }: PhaseEvidence): RolloutPhase {
   if (hasFailed) return "failed";

@@ -24,7 +24,7 @@ export interface RolloutKey {
  */
 export type RolloutPhase = "deploying" | "ready" | "failed";
 
-/** A reason why a rollout is not ready: the clause, its subject, and since when. Texts for people are made in `core/message`. */
+/** A reason why a rollout is not ready: the clause, its subject, and since when. `core/message` renders the text. */
 export interface Reason {
   readonly code: ReasonCode;
   readonly bundle: string;
@@ -33,7 +33,7 @@ export interface Reason {
   /** Fleet's message, or "". Cut and untrusted. */
   readonly message: string;
   readonly sinceMs: number;
-  /** Set if the cluster's agent is silent: its last check-in; 0 if it never had one. */
+  /** Set if the wait is for the agent's next check-in: the time of its last one; 0 if it never checked in. */
   readonly checkinMs?: number | undefined;
 }
 
@@ -49,7 +49,7 @@ interface FailureFacts {
   readonly clusters: readonly ClusterFailure[];
   /** The first few bundles that a failed Job had already deleted. */
   readonly uninstalled?: readonly string[];
-  /** Set with "deadline" if Fleet's own controllers have not done their work. No app and no change is at fault for that. */
+  /** Set with "deadline" if Fleet's own controllers have not done their work. No app and no change is blamed for that. */
   readonly isStall?: true;
 }
 export interface ClusterFailure {
@@ -108,9 +108,9 @@ export interface Rollout {
   readonly failure: Failure | null;
   /** The page in Rancher of the workload that the failure, or else the first reason, is about. */
   readonly workloadUrl?: string;
-  /** Identifies the faults of Pods that must be reported to the commit's author at once. Changing counts do not change the id. */
+  /** Identifies the Pod failures that must be reported to the commit's author at once. Changing counts do not change the id. */
   readonly causeId?: string;
-  /** Set just after Signalman starts, while a Pod's cause that the former process has reported may not have been read again. */
+  /** Set just after Signalman starts, while a Pod's cause that the previous process has reported may not have been read again. */
   readonly awaitsCause?: true;
   /** Absent if no bundle is Modified. */
   readonly remedies?: readonly Remedy[];
@@ -129,8 +129,8 @@ export interface Rollout {
   readonly followsFailedJob?: true;
   readonly startedMs: number;
   /**
-   * True if Fleet is known to want this commit: `spec.revision` pins it, the host says that it is the branch's head, or two later
-   * polls still show it (fleet-facts §1.3). Matters if it is older than the reported commit. False: it may come from a late
+   * True if this is known to be Fleet's desired commit: `spec.revision` pins it, the host reports it as the branch's head, or two
+   * later polls still show it (fleet-facts §1.3). Matters if it is older than the reported commit. False: it may come from a late
    * webhook.
    */
   readonly wanted: boolean;
@@ -149,33 +149,33 @@ export interface Rollout {
 /** The GitRepo's bundles, as one target has them. */
 export interface TargetBundles {
   readonly byName: ReadonlyMap<string, TargetBundle>;
-  /** True once the objects show all that the commit does. Until then a bundle may be missing, or be the former commit's. */
+  /** True once the objects show all that the commit does. Until then a bundle may be missing, or be the previous commit's. */
   readonly isComplete: boolean;
   /** True once Fleet has written every Bundle of the commit, or some before its Job failed. The clusters may not have them yet. */
   readonly isWritten: boolean;
-  /** True while Fleet's controller has passed the commit on to none of the target's clusters. */
+  /** True while Fleet's controller has propagated the commit to none of the target's clusters. */
   readonly awaitsController: boolean;
   /** The commit of the last attempt before this one that Fleet has applied; "" if none is known. */
   readonly appliedBefore: string;
   /** True once the written commit has also been confirmed for the settle time, so the Job cannot have cloned a later commit. */
   readonly isSettled: boolean;
-  /** The bundles that Fleet is still taking off the target. */
+  /** The bundles that Fleet is still removing from the target. */
   readonly leaving: ReadonlySet<string>;
   /** Counts the clusters that have any of these bundles. Other bundles do not affect a cluster's status here. */
   readonly countClusters: (names: readonly string[], selections?: SelectionsByBundle) => ClusterCounts;
 }
 
-/** The ways in which Pods show that they will not become ready by waiting. */
+/** The Pod failures that waiting does not resolve. */
 export const podFailureKinds = ["image", "configuration", "memory", "crash", "scheduling"] as const;
 export type PodFailureKind = (typeof podFailureKinds)[number];
 
 /** A sign that a bundle will not run, although its grace or deadline may not be over. */
 export interface BundleProblem {
-  /** One cluster that shows the trouble, as in `BundleOnCluster.key`; "" for an error of the Bundle itself. */
+  /** One cluster that shows the problem, as in `BundleOnCluster.key`; "" for an error of the Bundle itself. */
   readonly cluster: string;
-  /** True if the trouble began before the rollout's commit. */
+  /** True if the problem began before the rollout's commit. */
   readonly isPreexisting: boolean;
-  /** Set if the bundle's Pods show a fault. */
+  /** Set if the bundle's Pods show a failure. */
   readonly pods?: PodProblem;
 }
 
@@ -203,7 +203,7 @@ export interface TargetBundle {
   readonly phase: RolloutPhase;
   /**
    * The verdict as if the GitRepo had only this bundle; read it with `computeAppHealth`. Set if the GitRepo has several bundles,
-   * and some cluster does not run this bundle well.
+   * and this bundle is not healthy on some cluster.
    */
   readonly alone?: Rollout | undefined;
   /**
@@ -211,7 +211,7 @@ export interface TargetBundle {
    * applies another commit, or cannot apply that commit.
    */
   readonly failed?: Rollout | undefined;
-  /** True if Fleet cannot apply the commit, but every cluster has run its copy of the bundle well for the settle time. */
+  /** True if Fleet cannot apply the commit, but the bundle has been healthy on every cluster for the settle time. */
   readonly isStillHealthy: boolean;
   /** True if, in addition, Fleet's Job has failed, and every cluster has the Bundle as an earlier Job wrote it. */
   readonly isHealthyAfterJobFailure?: boolean;
@@ -221,7 +221,7 @@ export interface TargetBundle {
   /** True if the last cluster that lost the bundle did so although the Bundle had not changed. */
   readonly isUntargeted: boolean;
   readonly clusterCount: number;
-  /** The list is made at the first request, because most passes do not need it. */
+  /** The list is built lazily, because most evaluations do not need it. */
   readonly clusters: () => readonly BundleOnCluster[];
   /** True if a cluster of the target gets a change of the bundle with this rollout. */
   readonly isChanged: boolean;
@@ -241,12 +241,12 @@ interface OptionIds {
   readonly optionIds: readonly string[];
 }
 
-/** What is remembered of a bundle, to compare it with the same bundle at a later commit. */
+/** What is stored about a bundle, to compare it with the same bundle at a later commit. */
 export interface BundleFacts {
   readonly name: string;
-  /** See `BundleApps.byName`. It is remembered so that the app keeps its name when its Bundle is gone. */
+  /** See `BundleApps.byName`. It is stored so that the app keeps its name when its Bundle is gone. */
   readonly app?: AppName | undefined;
-  /** Differs after any change of the Bundle's spec, and if the Bundle is made again. */
+  /** Differs after any change of the Bundle's spec, and if the Bundle is recreated. */
   readonly revision: string;
   /** `FILES:OPTIONS`: hashes of the files and options that the target's clusters read. Absent while these are not known. */
   readonly digest?: string | undefined;
@@ -262,7 +262,7 @@ export interface BundleFacts {
   readonly stages?: readonly string[] | undefined;
   /** Set if the clusters read different content. */
   readonly parts?: readonly PartFacts[] | undefined;
-  /** See `BundleRecord.ownFiles`. Set only if there are Bundles below this one. */
+  /** See `BundleRecord.ownFiles`. Set only if there are Bundles in subfolders of this one. */
   readonly ownFiles?: string | undefined;
   readonly sourceLabels?: Readonly<Record<string, string>> | undefined;
   readonly keepsResources?: true | undefined;

@@ -5,7 +5,7 @@ import type { RolloutMemory } from "./tracking/memory.ts";
 import type { Timing } from "./timing.ts";
 import type { StageFinder } from "./stage.ts";
 
-/** The GitRepo to judge. `track` must have updated `memory` from `view`. */
+/** `updateMemory` must have updated `memory` from `view`. */
 export interface GitRepoToEvaluate {
   readonly view: GitRepoView;
   readonly memory: RolloutMemory;
@@ -15,11 +15,11 @@ export interface GitRepoToEvaluate {
   readonly mayBeOffline?: ((cluster: ClusterRecord) => boolean) | undefined;
 }
 
-/** The settings by which the clusters of one target are judged. */
+/** The settings by which the clusters of one target are evaluated. */
 export interface EvaluationSettings {
   readonly timing: EvaluationTiming;
   readonly modified: "failure" | "ignore";
-  /** How many offline clusters an outcome may leave out: a number, or a percentage such as "10%". Absent: none. */
+  /** How many offline clusters an outcome may exclude: a number, or a percentage such as "10%". Absent: none. */
   readonly maxOffline?: number | string;
 }
 
@@ -42,7 +42,7 @@ export interface TargetMatch {
 /** One GitRepo in one target of a Notification. */
 export interface Scope extends GitRepoToEvaluate, TargetSettings {}
 
-/** One GitRepo, its clusters divided among targets. */
+/** One GitRepo, with its clusters partitioned among targets. Unrelated to the partitions of Fleet's rolloutStrategy. */
 export interface TargetPartition extends GitRepoToEvaluate {
   /** Each target once. */
   readonly targets: readonly TargetSettings[];
@@ -52,7 +52,7 @@ export interface TargetPartition extends GitRepoToEvaluate {
 
 export type EvaluationTiming = Omit<Timing, "maxHoldMs">;
 
-/** The claim on every cluster if there is only the unnamed target. */
+/** The match for every cluster if there is only the unnamed target. */
 export const unnamedTargetMatch: TargetMatch = { target: "", movedMs: -Infinity, from: "" };
 
 /** Returns a function that shows the GitRepo as if it had only one of its bundles. */

@@ -14,14 +14,14 @@ export interface Stage {
 
 export const unknownStage: Stage = { name: "", isProduction: true };
 
-/** What a verdict asks about the stages of its GitRepo. */
+/** Resolves the stages of a GitRepo for a verdict. */
 export interface StageFinder {
   getStage(deployment: DeploymentLocation, target: string): Stage;
   /** See `BundleFacts.stages`. */
   listClusterStages(bundle: string, target: string): readonly string[] | undefined;
 }
 
-/** The stages of a rollout's target. Each list is in the order in which a change passes them. */
+/** The stages of a rollout's target. Each list is in promotion order. */
 export interface TargetStages<Verdict> {
   /** The stages of all bundles. Empty if the target has no cluster. */
   readonly all: readonly Stage[];
@@ -31,8 +31,8 @@ export interface TargetStages<Verdict> {
   /** Absent if only this GitRepo was read, as by a command. */
   readonly clustersOfApp?: AppClusters;
   /**
-   * A verdict for each stage that clusters give, and under "" one for the target's other bundles and clusters. Empty if no cluster
-   * gives a stage. The verdicts are made at the first request.
+   * A verdict for each stage that clusters give, and under "" one for the target's other bundles and clusters. Empty if no
+   * cluster gives a stage. The verdicts are computed lazily.
    */
   readonly verdicts: () => ReadonlyMap<string, Verdict>;
 }
@@ -40,7 +40,7 @@ export interface TargetStages<Verdict> {
 /** The keys of the target's clusters that have an app in a stage, from any GitRepo of the repository. */
 export type AppClusters = (app: string, stage: string) => ReadonlySet<string>;
 
-/** With this for its app, `AppClusters` has the clusters of all apps. */
+/** Pass this as the app to `AppClusters` to get the clusters of all apps. */
 export const anyApp = "";
 
 export interface StagedCluster {
@@ -48,25 +48,27 @@ export interface StagedCluster {
   readonly stage: Stage;
 }
 
-/** The listed clusters, or else all that no other part lists, among those with this stage or without one (bundles/parts.ts). */
+/**
+ * Some clusters with this stage, or without a stage: the listed ones, or else all that no other part lists (bundles/parts.ts).
+ */
 export interface BundlePart {
   readonly stage?: string | undefined;
   readonly clusters?: readonly string[] | undefined;
 }
 
-/** The clusters that are meant, or with `isExcept` those that are not. */
+/** Selects the listed clusters, or with `isExcept` all others. */
 export interface ClusterFilter {
   readonly clusters: readonly string[];
   readonly isExcept?: true | undefined;
 }
 
 /**
- * Some of a bundle's clusters, in a form that stays small. Where `ClusterSelection` are absent, all clusters are meant. Its own
- * choice is among the clusters that give no stage.
+ * Some of a bundle's clusters, in a compact form. An absent selection means all clusters. The inherited filter applies to the
+ * clusters that give no stage.
  */
 export interface ClusterSelection extends ClusterFilter {
   readonly stages: readonly string[];
-  /** Those of `stages` of which only some clusters are meant. */
+  /** Those of `stages` in which only some clusters are selected. */
   readonly partly?: readonly (ClusterFilter & { readonly stage: string })[] | undefined;
 }
 

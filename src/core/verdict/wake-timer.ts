@@ -1,4 +1,4 @@
-/** Checks whether deadlines have passed, and remembers the next one: the time at which a result may change without input. */
+/** Checks whether deadlines have passed, and records the next one: the time at which a result may change without input. */
 export class WakeTimer {
   readonly now: number;
   #nextMs = Infinity;

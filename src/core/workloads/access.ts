@@ -21,8 +21,8 @@ export const rancherIdLabel = "management.cattle.io/cluster-name";
 
 /**
  * The cluster's ID in Rancher; "" if it has no ID that can be trusted. Whoever may edit a Cluster can copy the ID label of
- * another Cluster. Rancher keeps a Cluster for each ID, so a copied ID appears twice, and is refused. But a Cluster in a platform
- * namespace keeps its ID if the copy is a tenant's.
+ * another Cluster. Rancher keeps a Cluster for each ID, so a copied ID appears twice, and is rejected. But a Cluster in a
+ * platform namespace keeps its ID if the copy is a tenant's.
  */
 export function getRancherId(cluster: ClusterRecord, all: Iterable<ClusterRecord>): string {
   const id = cluster.labels[rancherIdLabel] ?? "";

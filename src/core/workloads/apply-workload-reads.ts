@@ -6,8 +6,9 @@ import type { SamplingContext } from "./sample.ts";
 import { addRunningImages } from "../verdict/bundles/running-images.ts";
 
 // This folder adds to a finished verdict what the workloads on its clusters show: why Pods are not ready, and which images run.
-// It runs after the judge and never waits, so it cannot change a rollout's phase or its time. A fault of Pods counts as trouble,
-// which keeps a change that is then replaced from sharing the success of its correction. kubernetes/workloads makes the requests.
+// It runs after the evaluation and never waits, so it cannot change a rollout's phase or its time. A Pod failure counts as a
+// `BundleProblem`, which keeps a change that is then replaced from sharing the success of its correction. kubernetes/workloads
+// makes the requests.
 
 /** Adds the Pods' causes and the running images to a rollout. `stored` are the bundles that the target's streams keep. */
 export function applyWorkloadReads(

@@ -13,10 +13,10 @@ import { type Workload, findReportedWorkload } from "./workload.ts";
 
 /**
  * The wait before unready Pods are first read. Most Pods are ready within this time, and cost no request. A Secret that a
- * controller makes has also arrived by then.
+ * controller creates has also arrived by then.
  */
 const firstReadMs = 15_000;
-/** The aim for the time from a Pod's trouble to its message. */
+/** The intended maximum time from a Pod's problem to its message. */
 const causeKnownMs = 30_000;
 /** The most unready workloads that are examined for one bundle on one target. */
 const workloadsMax = 4;
@@ -44,7 +44,7 @@ export function listUnreadyWorkloads(
     // In a rollout from cluster to cluster, the Pods that have waited longest are the least likely to be just starting.
     const lateness = (it: EvaluatedDeployment) => Math.floor((getBrokenMs(it) - sinceMs) / causeKnownMs);
     const candidates = () => clusters.toSorted((one, other) => lateness(one) - lateness(other));
-    // A crash loop begins with dips of a few seconds, so content that has run is read at once.
+    // A crash loop begins with outages of a few seconds, so content that has run is read at once.
     const canRead = (it: EvaluatedDeployment) => it.assignment.hasRun || timer.hasPassed(getBrokenMs(it) + firstReadMs);
     const key = `${bundle.facts.name} ${bundle.facts.revision} ${name}`;
     const found = sampleWorkload({ purpose: "cause", key, candidates, canRead }, context);
@@ -54,7 +54,7 @@ export function listUnreadyWorkloads(
     );
     const { deployment } = (read ?? clusters[0]) as EvaluatedDeployment;
     const named = findReportedWorkload(deployment);
-    // A Pod that may only be starting is named when a comment first says that the rollout is slow.
+    // A Pod that may only be starting is named when a comment first reports that the rollout is slow.
     const slowMs = Math.min(sinceMs + slowStartMs, Math.max(rollout.startedMs + slowStartMs, sinceMs + waitCauseMinMs));
     const shouldReport = ({ kind, workload, isCrashLoop }: PodCause) => {
       if (kind !== "slow") return isCrashLoop === true || timer.hasPassed(sinceMs + firstReadMs);
@@ -93,7 +93,7 @@ function getWorkloadUrl(
   return workload === undefined || id === "" ? undefined : buildRancherPageUrl(workload, rancherUrl, id);
 }
 
-/** Puts the Pods' causes in the place of Fleet's messages. The phase, the counts and the blame stay as they are. */
+/** Replaces Fleet's messages by the Pods' causes. The phase, the counts and the blame stay as they are. */
 export function applyPodCauses(
   rollout: Rollout,
   workloads: readonly UnreadyWorkload[],
@@ -133,12 +133,12 @@ function listNewCauses(unready: UnreadyWorkload, rollout: Rollout): readonly { i
   return reason ? [{ id: `${reason.bundle} ${cause.workload.name} ${cause.kind}`, reason }] : [];
 }
 
-/** True if the trouble is blamed on this commit, or began so shortly before the commit that its cause may be unreported. */
+/** True if the problem is blamed on this commit, or began so shortly before the commit that its cause may be unreported. */
 function isNewProblem({ preexistingSinceMs }: EvaluatedDeployment, { bundle }: UnreadyWorkload, { startedMs }: Rollout): boolean {
   return preexistingSinceMs === Infinity || (bundle.isKnown && preexistingSinceMs > startedMs - causeKnownMs);
 }
 
-/** The trouble that a bundle's Pods show; undefined if they may only be starting. A new fault goes before an old one. */
+/** The problem that a bundle's Pods show; undefined if they may only be starting. A new problem is preferred to an old one. */
 export function findPodProblem(workloads: readonly UnreadyWorkload[], rollout: Rollout): BundleProblem | undefined {
   const found = workloads.flatMap((unready): readonly BundleProblem[] => {
     const { clusters, cause } = unready;

@@ -8,7 +8,7 @@ const looping = (terminated: object) => ({ ...waitingFor("CrashLoopBackOff"), re
 const runc = (error: string) => `OCI runtime create failed: runc create failed: unable to start container process: ${error}`;
 const tooLittle = "memory | web: too little memory to start, limit 4Mi";
 
-test("a key that a Secret lacks is named, unless a Secret feeds the bundle", () => {
+test("a key that is missing from a Secret is named, unless the bundle takes values from a Secret", () => {
   const pod = podWith({ app: waitingFor("CreateContainerConfigError", "couldn't find key url in Secret shop/queue") });
   expect(causeOfPods([pod])).toBe("configuration | web: Secret queue has no key url");
   expect(causeOfPods([pod], true)).toBe("configuration | web: Secret [withheld] has no key [withheld]");
@@ -33,7 +33,7 @@ test.each([
     expect(causeOfPods([podWith({ app, container })])).toBe(cause);
 });
 
-test("an unknown error of the start blames no command, and is not shown", () => {
+test("an unknown start error is not blamed on the command, and is not shown", () => {
   const app = looping({ reason: "StartError", exitCode: 128, message: runc(`invalid environment variable "${marker}"`) });
   expect(causeOfPods([podWith({ app })])).toBe("configuration | web: its container cannot be started");
 });

@@ -12,11 +12,11 @@ interface Container {
   readonly pod: unknown;
 }
 
-/** What each container that is not ready shows. */
+/** A finding for each container that is not ready. */
 export function diagnoseContainers(pod: unknown, { subject, quote }: FindingFormatter): readonly PodFinding[] {
   const all = listContainers(pod);
   const hasSeveral = getObjectsAt(pod, "spec.containers").length > 1;
-  // The kubelet stops the sidecars when the Pod's work has ended, so their exit says nothing.
+  // The kubelet stops the sidecars when the Pod's work has ended, so their exit is not a failure.
   const isOver = hasFailed(pod) || (!runsForever(pod) && all.every((it) => it.role !== "container" || hasEnded(it)));
   return all
     .filter(({ role, status }) => status["ready"] !== true && !(role === "sidecar" && isOver))
@@ -85,7 +85,7 @@ function diagnoseExited(container: Container, formatter: FindingFormatter): PodF
   if (reason === "OOMKilled") return { ...buildMemoryFinding("OOMKilled", spec, formatter), ...loop };
   if (reason === "StartError" || reason === "ContainerCannotRun")
     return diagnoseStart({ spec, step: "started", message: readRawMessage(message) }, formatter);
-  // The node has lost the container, as in a reboot, and made up the exit code.
+  // The node has lost the container, as in a reboot, so the exit code is only a placeholder.
   if (reason === "Unknown" || reason === "ContainerStatusUnknown") return undefined;
   if (exitCode === 0 && (restarts === 0 || isMeantToEnd(container))) return undefined;
   const { subject } = formatter;

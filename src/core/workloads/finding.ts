@@ -1,6 +1,6 @@
 import { sanitizeText } from "../fleet/raw-value.ts";
 
-/** The kinds of causes, the most informative first. A "slow" Pod may only be starting, and each other kind is a fault. */
+/** The kinds of causes, the most informative first. A "slow" Pod may only be starting, and each other kind is a failure. */
 export const podCauseKinds = ["image", "configuration", "memory", "crash", "scheduling", "slow"] as const;
 
 /** What one Pod or container shows. */
@@ -18,14 +18,14 @@ export interface FindingFormatter {
   readonly quote: (value: unknown) => string;
 }
 
-/** A pattern in a message, Signalman's words for it, and the kind if it is not the usual one. */
+/** A pattern in a message, Signalman's text for it, and the kind if it is not the default. */
 export type MessagePattern = readonly [pattern: RegExp, words: string, kind?: PodFinding["kind"]];
 
 export const quoteMax = 100;
 /** Messages can be long: the kubelet joins one error for each credential, and a scheduler may list hundreds of taints. */
 const messageMax = 30_000;
 
-/** A Pod's message with nothing withheld, so that patterns can recognize it. It may contain secrets, and must never be shown. */
+/** A Pod's unredacted message, so that patterns can match it. It may contain secrets, and must never be shown. */
 export function readRawMessage(value: unknown): string {
   return typeof value === "string" ? sanitizeText(value, messageMax) : "";
 }

@@ -35,7 +35,7 @@ test.each([10, 1_000])("%i clusters with values of their own cost 8 reads, 4 at 
   expect(readAll(count, () => "1")).toEqual({ batches: [4, 4], tags: ["1"] });
 });
 
-test("images that differ are claimed only if every id was read", () => {
+test("images that differ are reported only if every id was read", () => {
   const canary = (cluster: string) => (cluster === "c0" ? "2" : "1");
   expect([readAll(8, canary).tags, readAll(9, canary).tags]).toEqual([["2", "1"], []]);
 });

@@ -14,7 +14,8 @@ type SameIdDeployments = readonly [EvaluatedDeployment, ...EvaluatedDeployment[]
 
 /**
  * The value of `BundleFacts.running`; undefined until every sampled cluster is read. A cluster is read as soon as it is ready, so
- * that the answer comes within the settle time. `stored` has what the target's streams keep of this bundle, also over a restart.
+ * that the result arrives within the settle time. `stored` has what the target's streams keep of this bundle, also over a
+ * restart.
  */
 export function sampleRunningImages(
   { bundle, own, stored }: { bundle: TargetBundle; own: readonly EvaluatedDeployment[]; stored: readonly BundleFacts[] },

@@ -33,7 +33,7 @@ export function findPodCause(
   const all = live.flatMap((it) => diagnosePod(it, { subject: workload.name, quote }));
   const first = selectBestFinding(all);
   if (first === undefined) return undefined;
-  // One Pod may only back off from a pull, while another says why.
+  // One Pod may only show a pull back-off, while another shows the reason.
   const found = all.find((it) => it.text.startsWith(`${first.text}: `)) ?? first;
   const source = newErrorSource(workloadKinds[workload.kind].plural, { metadata: workload }, hasSecretValues);
   const text = readResourceError(
@@ -49,8 +49,8 @@ export function selectBestFinding<Found extends PodFinding>(all: readonly Found[
 }
 
 /**
- * Keeps the former cause if it is the same cause with more detail. Between two tries, an older kubelet says only that it backs
- * off from pulling an image, and not why.
+ * Keeps the previous cause if it is the same cause with more detail. Between two attempts, an older kubelet reports only that it
+ * backs off from pulling an image, and not why.
  */
 export function keepDetailedCause(cause: PodCause, previous: PodCause | undefined): PodCause {
   return previous !== undefined && isMoreDetailedCause(previous.text, cause.text) ? previous : cause;
@@ -74,7 +74,7 @@ function diagnosePod(pod: unknown, formatter: FindingFormatter): readonly PodFin
 
 /**
  * Why the cluster has stopped the Pod; undefined if it has not. A Pod has `status.reason` if the kubelet has ended it. The exit
- * codes are then not the fault of its containers.
+ * codes then do not mean that its containers failed.
  */
 function describeStop(pod: unknown): string | undefined {
   const reason = toName(getField(pod, "status.reason"));
@@ -87,7 +87,7 @@ function describeStop(pod: unknown): string | undefined {
 }
 
 /**
- * Lists the Secrets and ConfigMaps that a Pod must mount before it starts. Only an Event says which of them is missing, and
+ * Lists the Secrets and ConfigMaps that a Pod must mount before it starts. Only an Event shows which of them is missing, and
  * Events are not read.
  */
 function diagnoseMounts(pod: unknown, { subject, quote }: FindingFormatter): readonly PodFinding[] {

@@ -79,11 +79,11 @@ test.each([
   expect(causeOfPods([pulling(message, reason)])).toBe(cause(why));
 });
 
-test("the kubelet's own limit on pulls is no fault", () => {
+test("the kubelet's own limit on pulls is not a failure", () => {
   expect(causeOfPods([pulling("pull QPS exceeded")])).toMatch(/^slow /);
 });
 
-test("a Pod that says why goes before one that only backs off", () => {
+test("a Pod that shows the reason is preferred to one that only backs off", () => {
   expect(causeOfPods([pulling("", "ImagePullBackOff"), pulling(absent)])).toBe(cause("not found"));
 });
 

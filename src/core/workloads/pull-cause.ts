@@ -2,7 +2,7 @@ import { sanitizeError } from "../fleet/errors/read-error.ts";
 import { getShortImageName } from "../fleet/image-name.ts";
 import { type PodFinding, type FindingFormatter, type MessagePattern, quoteMax } from "./finding.ts";
 
-/** Each reason for which the kubelet lets a container wait for its image, and what the reason alone says. */
+/** Each reason for which the kubelet lets a container wait for its image, with the text to use if the message adds nothing. */
 const imageReasons = new Map([
   ["ErrImagePull", ""],
   ["ImagePullBackOff", ""],
@@ -13,15 +13,17 @@ const imageReasons = new Map([
   ["SignatureValidationFailed", "its signature is not accepted"],
 ]);
 
-/** Matches a registry's refusal of access. "failed to authorize" is left out: it precedes every error of a token request. */
+/** Matches a registry's denial of access. "failed to authorize" is omitted: it precedes every error of a token request. */
 const accessDenied =
   /access denied|\bunauthorized\b|\b403 Forbidden|(?:status(?: ?code)?(?: from registry)?|HTTP):? 40[13]\b|(?:^|[:\n] ?)denied\b|resource is denied|authorization failed|authentication required|no basic auth credentials|no pull access|invalid username/i;
 const notFound =
   /(?:: |NAME |image |manifest |repository |404 )not found|(?:manifest|name) unknown|was deleted or has expired|(?:status(?: ?code)?|HTTP):? 404\b/i;
-/** Errors that say "not found" although the image may exist: containerd's store lacks something, or the token URL is wrong. */
+/**
+ * Errors with "not found" although the image may exist: something is missing in containerd's store, or the token URL is wrong.
+ */
 const unrelatedNotFound = /failed to (?:authorize|extract|prepare|unpack|get)|content digest|parent snapshot|\blease\b/;
 
-/** The first match wins. Errors from a later step of a pull come first, because they say more about the cause. */
+/** The first match wins. Errors from a later step of a pull come first, because they are more specific. */
 const pullErrors: readonly MessagePattern[] = [
   [/no space left on device|disk quota exceeded|not enough space on the disk/i, "the node's disk is full"],
   [/signature validation failed|SignatureValidationFailed|Source image rejected/, "its signature is not accepted"],
@@ -36,11 +38,11 @@ const pullErrors: readonly MessagePattern[] = [
   [new RegExp(`^(?![^]*(?:${accessDenied.source}|${unrelatedNotFound.source}))[^]*(?:${notFound.source})`, "i"), "not found"],
   [/412 Precondition Failed|due to configured policy/, "the registry's policy forbids it"],
   [/toomanyrequests|too many requests|quota (?:has been )?exceeded/i, "rate limit"],
-  // The kubelet itself spaces the pulls of Pods that start together, and a later try passes.
+  // The kubelet itself throttles the pulls of Pods that start together, and a later attempt succeeds.
   [/pull QPS exceeded/, "the kubelet's pull rate limit", "slow"],
   [/x509:/, "the registry's certificate is not trusted"],
   [/HTTP response to HTTPS client|does not look like a TLS handshake/, "the registry does not use HTTPS"],
-  // A bare "Forbidden" after a request is the answer of a proxy.
+  // A bare "Forbidden" after a request is the response of a proxy.
   [/(?:dial|read|proxyconnect) tcp|no such host|TLS handshake timeout|waiting for connection/, "the registry cannot be reached"],
   [/(?:Get|Head) NAME: (?:EOF|Forbidden|Proxy Authentication Required)/, "the registry cannot be reached"],
   [/\b50[0234] [A-Z]|Service Unavailable|Bad Gateway|registry is unavailable|RegistryUnavailable/, "the registry is unavailable"],
@@ -70,15 +72,14 @@ export function diagnosePull(
 function selectPullError(message: string): MessagePattern | undefined {
   const attempts = message.split(attemptSeparator).map(stripFallbackErrors);
   const known = pullErrors.find(([pattern]) => attempts.some((it) => pattern.test(it)));
-  // The refusal of one credential is not the cause if another credential got further, even with an unknown error.
+  // One denied credential is not the cause if another credential got further, even with an unknown error.
   return (
     known ?? (attempts.every((it) => accessDenied.test(it)) ? [accessDenied, "access denied, or no such repository"] : undefined)
   );
 }
 
 /**
- * Keeps only the registry's own answer. CRI-O also asks mirrors, which need not have the image, and tries the image as an
- * artifact.
+ * Keeps only the registry's own error. CRI-O also queries mirrors, which need not have the image, and tries it as an artifact.
  */
 function stripFallbackErrors(error: string): string {
   return error.replace(/; artifact err: [^]*/, "").replace(/\(Mirrors also failed: [^]*\]\): /, "");

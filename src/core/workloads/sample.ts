@@ -4,24 +4,24 @@ import type { EvaluatedDeployment } from "../verdict/clusters/evaluate-deploymen
 import { getRancherId } from "./access.ts";
 import { type WorkloadQuery, type WorkloadRead, type WorkloadReads, triedClustersMax } from "./workload-reads.ts";
 
-/** One pass over one target of a GitRepo. */
+/** The inputs for sampling the workloads of one target of a GitRepo. */
 export interface SamplingContext {
   readonly reads: WorkloadReads;
   readonly view: GitRepoView;
   readonly inventory: Pick<Inventory, "clusters">;
-  /** Tells the GitRepo's targets apart. A target never shows what was read on a cluster of another target. */
+  /** Distinguishes the GitRepo's targets. A target never shows what was read on a cluster of another target. */
   readonly targetKey: string;
   readonly timer: WakeTimer;
 }
 
 interface SampleRequest extends Pick<WorkloadRead, "purpose" | "key"> {
-  /** The clusters that could be read, the best first. The list is made only when a read is due. */
+  /** The clusters that could be read, the best first. The list is built only when a read is due. */
   readonly candidates: () => readonly EvaluatedDeployment[];
   /** False while it is too early to read that cluster. */
   readonly canRead: (candidate: EvaluatedDeployment) => boolean;
 }
 
-/** The last answer from one of several clusters that run the same thing. Requests a new read if one is due. */
+/** The last result from one of several clusters that run the same content. Requests a new read if one is due. */
 export function sampleWorkload(
   { purpose, key: ownKey, candidates, canRead }: SampleRequest,
   context: SamplingContext,
@@ -33,7 +33,7 @@ export function sampleWorkload(
   if (!timer.hasPassed(query.dueMs)) return query.found;
   const allowed = candidates().filter((it) => isInAllowedWorkspace(it, context));
   const all = filterCoveredOrAll(allowed, context).filter(canRead);
-  // The cluster that has answered is asked again, or each read would change the text.
+  // The cluster of the last result is read again, or each read would change the text.
   const same = query.misses === 0 ? all.find((it) => it.deployment.uid === query.found?.deployment.uid) : undefined;
   const { deployment } = same ?? all[query.misses % Math.min(all.length, triedClustersMax)] ?? {};
   const cluster = deployment && view.getCluster(deployment);

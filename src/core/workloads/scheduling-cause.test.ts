@@ -41,18 +41,18 @@ test.each([
 test.each([
   ["", "no node has only taints that it tolerates"],
   [", 6 node(s) were unschedulable", "each node is cordoned, or has a taint that it does not tolerate"],
-])("a taint is a fault only if its name shows that the node is not new%s", (more, words) => {
+])("a taint is a failure only if its name shows that the node is not new%s", (more, words) => {
   expect(controlPlanes.map((it) => causeOf(among(it + more)))).toEqual(
     ["slow", "scheduling", "scheduling", "slow"].map((kind) => `${kind} | web: ${words}`),
   );
 });
 
-test("a reason counts also behind many taints", () => {
+test("a reason is also found after many taints", () => {
   const taints = Array.from({ length: 40 }, (_, index) => `1 node(s) had untolerated taint {team: t${index}}`);
   expect(causeOf(among(`${taints.join(", ")}, 2 Insufficient cpu`))).toBe("scheduling | web: no node has enough CPU");
 });
 
-test("a missing claim is a fault", () => {
+test("a missing PersistentVolumeClaim is a failure", () => {
   expect(causeOf(among('persistentvolumeclaim "data" not found'))).toBe("scheduling | web: its PersistentVolumeClaim is missing");
 });
 
@@ -63,6 +63,6 @@ test.each([
   causeOf("no nodes available to schedule pods"),
   causeOf(among("9 Insufficient cpu"), { nominatedNodeName: "node-1" }),
   causeOf("", {}, "SchedulingGated"),
-])("a wait that ends by itself is no fault: %s", (cause) => {
+])("a wait that ends by itself is not a failure: %s", (cause) => {
   expect(cause).toMatch(/^slow /);
 });

@@ -17,7 +17,7 @@ const preFilterErrors: readonly MessagePattern[] = [
 ];
 
 /**
- * The scheduler reports the first filter that refused each node. The filters are listed here from the last to the first, so the
+ * The scheduler reports the first filter that rejected each node. The filters are listed here from the last to the first, so the
  * first match is about the nodes that came closest to fitting. Each text continues a sentence that begins with "no node".
  */
 const filters: readonly MessagePattern[] = [
@@ -78,8 +78,8 @@ function describeClosestFit(clauses: readonly string[]): PodFinding {
 }
 
 /**
- * Names the resources that nodes lack, as in "has enough CPU and memory". Undefined if a lacking resource is not in
- * `resourceNames`, because the text would then give only half of the cause.
+ * Names the insufficient resources, as in "has enough CPU and memory". Undefined if one of them is not in `resourceNames`,
+ * because the text would then give only half of the cause.
  */
 function describeShortage(clauses: readonly string[]): string | undefined {
   const shortages = clauses.filter((it) => noCapacity.test(it));

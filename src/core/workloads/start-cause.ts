@@ -2,7 +2,7 @@ import type { RawObject } from "../fleet/raw-value.ts";
 import type { PodFinding, FindingFormatter, MessagePattern } from "./finding.ts";
 import { getField } from "./workload.ts";
 
-/** The runtimes differ in the step at which the same fault shows, so one list serves for creating and for starting. */
+/** The runtimes differ in the step at which the same error shows, so one list serves for creating and for starting. */
 const startErrors: readonly MessagePattern[] = [
   [/^container(?: has runAsNonRoot|'s runAsUser breaks non-root policy)/, "runAsNonRoot forbids the image's user"],
   // This row is early because the message quotes the command, which may contain words that the patterns below match.

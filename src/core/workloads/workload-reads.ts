@@ -3,7 +3,7 @@ import type { Version } from "../fleet/version.ts";
 import type { WorkloadAccess } from "./access.ts";
 import { type PodCause, keepDetailedCause } from "./pod-cause.ts";
 
-/** A request to read one bundle's workloads on one cluster. It gets exactly one answer. */
+/** A request to read one bundle's workloads on one cluster. It gets exactly one result. */
 export interface WorkloadRead {
   readonly purpose: "cause" | "images";
   readonly gitRepoUid: string;
@@ -22,31 +22,31 @@ export interface WorkloadResult {
   readonly problem?: string;
 }
 
-/** Clusters that are alike share a question, and one of them answers it. So the requests do not grow with the clusters. */
+/** Clusters with the same content share a query, and only one of them is read. So the requests do not grow with the clusters. */
 export interface WorkloadQuery {
   readonly sinceMs: number;
   /** Infinity while a read is waiting or under way. */
   dueMs: number;
-  /** The reads in a row that found nothing. */
+  /** The number of consecutive reads that found nothing. */
   misses: number;
   found: (WorkloadResult & Pick<WorkloadRead, "deployment">) | undefined;
-  /** The times of the last pass that needed the question, and of the first later pass that did not. */
+  /** The times of the last evaluation that used the query, and of the first later one that did not. */
   usedMs: number;
   unusedMs: number;
 }
 
-/** How many clusters are tried in turn for one question. */
+/** How many clusters are tried in turn for one query. */
 export const triedClustersMax = 3;
 export const causePauseMs = 10_000;
 /** Each purpose has its own limit, so that the images of many bundles do not delay a cause. */
 const inFlightMax = { cause: 8, images: 4 };
-/** How long an unused question is kept. A crashing Pod can be ready for a moment, and each commit hides a bundle for seconds. */
+/** How long an unused query is kept. A crashing Pod can be ready for a moment, and each commit hides a bundle for seconds. */
 const unusedKeptMs = 60_000;
 
-/** The questions about workloads, their answers, and the reads that are due. None of this survives a restart. */
+/** The queries about workloads, their results, and the reads that are due. None of this survives a restart. */
 export class WorkloadReads {
   readonly access: WorkloadAccess;
-  /** The time of this process's first pass. */
+  /** The time of this process's first evaluation. */
   startedMs = Infinity;
   /** By the GitRepo's uid, then by key. */
   readonly #queries = new Map<string, Map<string, WorkloadQuery>>();
@@ -74,7 +74,7 @@ export class WorkloadReads {
     this.#waiting[read.purpose].set(query, read);
   }
 
-  /** Ends a pass over a GitRepo, and drops the questions that have been unused for `unusedKeptMs`. */
+  /** Call this after evaluating a GitRepo. Drops the queries that have been unused for `unusedKeptMs`. */
   sweep(gitRepoUid: string, now: number): void {
     const own = this.#queries.get(gitRepoUid);
     for (const [key, query] of own ?? []) {
@@ -121,7 +121,7 @@ export function isSameDeployment(one: BundleDeploymentRecord, other: BundleDeplo
   return one.uid === other?.uid && one.deploymentId === other.deploymentId;
 }
 
-/** Pauses grow with the age of the question, so that an app that stays broken for weeks costs little. */
+/** Pauses grow with the age of the query, so that an app that stays broken for weeks costs little. */
 function computePauseMs(purpose: WorkloadRead["purpose"], { sinceMs, found }: WorkloadQuery, now: number): number {
   const ageMs = now - sinceMs;
   if (purpose === "images") return found === undefined ? Math.min(Math.max(causePauseMs, ageMs), 3_600_000) : Infinity;

@@ -57,7 +57,7 @@ export function listWorkloadImages(workload: unknown): readonly Version[] {
     .flatMap((it) => toImageVersion(parseImageReference(sanitizeError(it["image"], false))) ?? []);
 }
 
-/** False until the workload's controller has seen its spec. The status names the former revision until then. */
+/** False until the workload's controller has observed its spec. The status names the previous revision until then. */
 export function isWorkloadObserved(workload: unknown): boolean {
   const observed = getField(workload, "status.observedGeneration");
   return observed === undefined || toNumber(observed) >= toNumber(getField(workload, "metadata.generation"));

@@ -20,7 +20,7 @@ export function createGiteaGit(repository: GiteaRepository, defaultBranch: strin
     ...createCommitReader(createCommitApi(repository, cached), cached),
     withCache: (next) => createGiteaGit(repository, defaultBranch, next),
     numberPrefix: hosts.gitea.numberPrefix,
-    // Gitea's own comparison gives the same answer for equal and for unrelated commits.
+    // Gitea's compare API returns the same response for equal and for unrelated commits.
     async relation(base, head) {
       const [isAhead, isBehind] = [await hasCommitsNotIn(repository, head, base), await hasCommitsNotIn(repository, base, head)];
       if (isAhead) return { relation: isBehind ? "diverged" : "ahead", commits: [] };
@@ -47,7 +47,7 @@ export function createGiteaGit(repository: GiteaRepository, defaultBranch: strin
 async function fetchDiff(repository: GiteaRepository, sha: string): Promise<readonly FileDiff[] | null> {
   try {
     const text = await repository.api.getText(repository.root + encodePath`/git/commits/${sha}.diff`, isGitDiff);
-    // Gitea passes git's output on as it comes, so the status cannot tell that git broke off.
+    // Gitea streams git's output, so the HTTP status does not show whether git stopped early.
     if (text !== "" && !text.endsWith("\n")) throw new Error("the diff was truncated");
     return parseGitDiff(text);
   } catch (error) {
@@ -55,7 +55,7 @@ async function fetchDiff(repository: GiteaRepository, sha: string): Promise<read
   }
 }
 
-/** True if `sha` contains a commit that `other` lacks. */
+/** True if `sha` contains a commit that `other` does not. */
 async function hasCommitsNotIn(repository: GiteaRepository, sha: string, other: string): Promise<boolean> {
   try {
     return (
@@ -88,7 +88,7 @@ function createCommitApi(repository: GiteaRepository, cached: QueryCache): Commi
       try {
         yield* api.list(`${root}/pulls/${number}/commits`, responses.commits, plainCommitsQuery);
       } catch (error) {
-        // An imported pull request can lack its commits for ever.
+        // The commits of an imported pull request can be permanently missing.
         if (!isResponseError(error, 500) || (await fetchMergedHead(repository, number)) !== null) throw error;
       }
     },
@@ -109,7 +109,7 @@ function createCommitApi(repository: GiteaRepository, cached: QueryCache): Commi
         nullIfMissing(error);
       }
     },
-    // `head.sha` is the present tip of the branch, which may have commits that were never merged.
+    // `head.sha` is the current tip of the branch, which may have commits that were never merged.
     async correct(request, { sha, parents }, own) {
       const { number, headSha: tip } = request.pullRequest;
       if (tip === sha || tip === parents[1]) return request;
@@ -120,7 +120,7 @@ function createCommitApi(repository: GiteaRepository, cached: QueryCache): Commi
   };
 }
 
-/** The head that was merged: Gitea stops moving this reference with the merge. */
+/** The head that was merged. Gitea stops updating this reference after the merge. */
 async function fetchMergedHead({ api, root }: GiteaRepository, number: number): Promise<string | null> {
   const found = await api.get(`${root}/git/refs/pull/${number}/head`, responses.references).catch(nullIfMissing);
   return found?.[0]?.object.sha ?? null;

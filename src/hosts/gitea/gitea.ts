@@ -18,7 +18,7 @@ export const giteaAdapter: RestAdapter = {
   permissionsRemedy:
     "Grant the token the scopes write:repository, write:issue and read:user, and grant its user write access to the repository",
   async open(api, name) {
-    // A renamed repository takes writes only under its new name.
+    // A renamed repository accepts writes only under its new name.
     const { full_name, default_branch } = await api.getCached(getRepositoryPath(name), responses.repository);
     const repository = { api, root: getRepositoryPath(full_name) };
     return {
@@ -49,7 +49,7 @@ function createGiteaComments({ api, root }: GiteaRepository): HostComments {
     sanitizeBody: (body) => body,
     async *listOwn(pullRequest) {
       const { id } = await api.getCached("/user", responses.user);
-      // This list has no pages.
+      // This list is not paginated.
       const comments = await api.get(`${root}/issues/${pullRequest}/comments`, responses.comments);
       yield* comments.filter((it) => it.user?.id === id);
     },

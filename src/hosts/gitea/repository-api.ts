@@ -17,7 +17,10 @@ export async function fetchGiteaCommit({ api, root }: GiteaRepository, sha: stri
   return await api.get(root + encodePath`/git/commits/${sha}`, responses.commit, plainCommitsQuery);
 }
 
-/** Gitea answers an unknown commit with 404, or with a 500 without a text. This asks whether one of `shas` was the cause. */
+/**
+ * For an unknown commit, Gitea returns 404, or 500 with no message. This checks whether one of `shas` is unknown, and returns the
+ * error with that meaning if so.
+ */
 export async function refineGiteaError(
   error: unknown,
   repository: GiteaRepository,
@@ -30,7 +33,7 @@ export async function refineGiteaError(
     await repository.api.get(repository.root, responses.repository);
     return error.withMeaning("unknownCommit");
   } catch {
-    // Only the first error tells whether a write may have arrived.
+    // Only the first error shows whether a write may have arrived.
     return error;
   }
 }

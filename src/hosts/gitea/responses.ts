@@ -2,7 +2,7 @@ import type * as Gitea from "gitea-js";
 import { z } from "zod";
 import type { ResponseFields } from "../shared/response-fields.ts";
 
-/** The parts of Gitea's answers that are read. */
+/** The fields that are read from Gitea's responses. */
 export const user = z.object({ id: z.number(), login: z.string() } satisfies ResponseFields<Gitea.User>);
 
 export const repository = z.object({
@@ -60,7 +60,7 @@ export const pullRequests = z.array(pullRequest);
 const target = z.object({ sha: z.string() } satisfies ResponseFields<Gitea.GitObject>);
 const reference = z.object({ object: target } satisfies ResponseFields<Gitea.Reference>);
 
-/** Gitea lists the references that begin with a name. It can give a single match without the list. */
+/** Gitea lists the references that have a given prefix. It may return a single match as an object instead of a list. */
 export const references = z.union([z.array(reference), reference.transform((it) => [it])]);
 
 const status = z.object({

@@ -5,7 +5,7 @@ import { encodePath } from "../shared/path.ts";
 import * as responses from "./responses.ts";
 import { refineGiteaError, type GiteaRepository } from "./repository-api.ts";
 
-/** Gitea stores any word as a state. All others count as "error", so that none is taken for a success. */
+/** Gitea stores any string as a state. States other than these count as "error", so that none is mistaken for a success. */
 const states = ["pending", "success", "failure"] as const;
 
 export function createGiteaStatuses(repository: GiteaRepository): HostStatuses {

@@ -136,7 +136,7 @@ describe("an account's write is parked for", () => {
     expect(ghes.world.requests).toEqual([]);
   });
 
-  test("an address that the egress guard refuses, and nothing is sent", async () => {
+  test("an address that the egress guard blocks, and nothing is sent", async () => {
     const strict = createHttpClient({ egress: { strict: false, allow: [] } });
     const outcome = await parkOf(await accounts(strict.createGuardedFetch), byToken(ghesUrl()));
     await strict.close();
@@ -144,7 +144,7 @@ describe("an account's write is parked for", () => {
     expect(ghes.world.requests).toEqual([]);
   });
 
-  test("a token that GitHub does not know", async () => {
+  test("a token that GitHub rejects", async () => {
     secrets.set("ghes/token", "wrong");
     expect(await parkOf(await accounts(), byToken(ghesUrl()))).toMatchObject({ kind: "park", code: "Unauthorized" });
   });

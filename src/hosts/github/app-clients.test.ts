@@ -11,7 +11,7 @@ import { patienceMs } from "../../../test/patience.ts";
 const privateKey = generateKeyPairSync("rsa", { modulusLength: 2048 }).privateKey.export({ type: "pkcs1", format: "pem" });
 const refusal = (status: number, message = "Resource not accessible by integration") => Response.json({ message }, { status });
 
-/** An App with the installation 7. Answers that are put into `next` replace the usual ones, once each. */
+/** An App with the installation 7. Responses in `next` replace the default ones, once each. */
 async function appOn(server = "first", selection = "all") {
   const clock = new VirtualClock(0);
   const next = { token: [] as (Response | Promise<Response>)[], read: [] as Response[] };
@@ -31,7 +31,7 @@ async function appOn(server = "first", selection = "all") {
   const clients = new AppClients(probot, { ...way, clock });
   const octokit = (name = "shop") => clients.forRepository({ ...acmeShop, name }, signal);
   const read = async (repo = "shop") => await (await octokit(repo)).rest.repos.get({ owner: "acme", repo });
-  /** Lets this many pauses pass. */
+  /** Advances the clock through this many pauses. */
   const pass = async (count: number) => {
     for (let index = 0; index < count; index += 1) {
       await vi.waitFor(() => expect(clock.nextMs()).toBeLessThan(Infinity), { interval: 1, timeout: patienceMs });
@@ -51,7 +51,7 @@ describe("an installation's token", () => {
       () => new Response('{"tok', { headers: { "content-type": "application/json" } }),
       "does not contain an installation token",
     ],
-  ])("is asked for again after %s", async (_, answer, reason) => {
+  ])("is requested again after %s", async (_, answer, reason) => {
     const { next, seen, read } = await appOn();
     next.token.push(answer());
     await expect(read()).rejects.toThrow(reason);
@@ -59,7 +59,7 @@ describe("an installation's token", () => {
     expect(seen.reads).toEqual(["0 token first-2"]);
   });
 
-  test("is replaced before its hour is over", async () => {
+  test("is replaced before it expires", async () => {
     const { clock, seen, read } = await appOn();
     for (const minutes of [0, 54, 55]) {
       clock.moveTo(minutes * 60_000);
@@ -68,7 +68,7 @@ describe("an installation's token", () => {
     expect(seen.reads).toEqual(["0 token first-1", "3240000 token first-1", "3300000 token first-2"]);
   });
 
-  test.each([401, 403])("is tried again after a %i in its first seconds, and no longer", async (status) => {
+  test.each([401, 403])("is retried after a %i in its first seconds, but not later", async (status) => {
     const { next, seen, read, pass } = await appOn();
     next.read.push(...Array.from({ length: 10 }, () => refusal(status)));
     const reading = read().catch((error: unknown) => error);
@@ -77,7 +77,7 @@ describe("an installation's token", () => {
     expect(seen.reads).toEqual([0, 1_000, 3_000, 6_000, 10_000].map((ms) => `${ms} token first-1`));
   });
 
-  test("is tried again after GraphQL refused it in its first seconds", async () => {
+  test("is retried if GraphQL denies it in its first seconds", async () => {
     const { next, octokit, pass } = await appOn();
     next.read.push(Response.json({ errors: [{ type: "FORBIDDEN", message: "Resource not accessible by integration" }] }));
     const asking = (await octokit()).graphql("query{viewer{login}}");
@@ -86,7 +86,7 @@ describe("an installation's token", () => {
   });
 
   test.each(["You have exceeded a secondary rate limit", "Unable to create comment because issue is locked"])(
-    "is not tried again after: %s",
+    "is not retried after: %s",
     async (message) => {
       const { next, read } = await appOn();
       next.read.push(refusal(403, message));
@@ -106,7 +106,7 @@ describe("an installation's token", () => {
     expect(seen.reads).toEqual(tokens.map((it) => `0 token first-${it}`));
   });
 
-  test("is not shared with another server's installation of the same number", async () => {
+  test("is not shared with another server's installation that has the same ID", async () => {
     const [first, second] = [await appOn("first"), await appOn("second")];
     const slow = Promise.withResolvers<Response>();
     first.next.token.push(slow.promise);

@@ -16,14 +16,14 @@ export interface AppClientsOptions extends Omit<InstallationClientOptions, "crea
 }
 
 /**
- * Clients for a GitHub App's installations. Probot signs the App's own requests. A repository's installation is looked
- * up once, and again after GitHub refuses a request. Without webhooks, that is the only sign that an installation was removed.
+ * Clients for a GitHub App's installations. Probot signs the App's own requests. A repository's installation is looked up once,
+ * and again after GitHub denies a request. Without webhooks, that is the only sign that an installation was removed.
  */
 export class AppClients implements GitHubClients {
   readonly #probot: Probot;
   /** Repository → the lookup of its installation id; at most `limits.cachedInstallationsMax`. */
   readonly #installations = new Map<string, Promise<number>>();
-  /** The repositories that have been looked up. Every client's token is newer than that. */
+  /** The repositories that have been looked up. Every client's token was created after those lookups. */
   readonly #covered = new Map<string, true>();
   /** Installation → its client. */
   readonly #octokits = new Map<number, Promise<Octokit>>();
@@ -80,7 +80,7 @@ export class AppClients implements GitHubClients {
     return `${data.slug}[bot]`;
   }
 
-  /** A token for selected repositories may lack one that was selected after it was made. So a new repository gets a new token. */
+  /** A token for selected repositories may not cover one that was selected later. So a new repository gets a new token. */
   async #lookUp(repository: Repository, signal: AbortSignal): Promise<number> {
     const { id, hasSelection } = await this.findInstallation(repository, signal);
     const key = getRepositoryKey(repository);
@@ -133,7 +133,7 @@ export class AppClients implements GitHubClients {
       return data.token;
     } catch (error) {
       if (getOctokitStatus(error) !== 404) throw error;
-      // The App may have been installed again under another number. The next try looks that up.
+      // The App may have been reinstalled with another ID. The next attempt looks that up.
       this.#evictInstallation(id);
       throw new Error(`GitHub 404: installation ${id} of the GitHub App no longer exists`, { cause: error });
     }

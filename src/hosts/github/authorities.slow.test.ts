@@ -83,7 +83,7 @@ test("an untrusted certificate causes no wait for history, so that a write can r
   expect(await headAs("")).toMatchObject({ kind: "noRepository" });
 });
 
-test("NODE_EXTRA_CA_CERTS names the authority of Signalman's own GitHub", async () => {
+test("NODE_EXTRA_CA_CERTS sets the CA of Signalman's own GitHub", async () => {
   const file = join(await mkdtemp(join(tmpdir(), "signalman-ca-")), "ca.crt");
   await writeFile(file, authority.certificate);
   const octokit = await (await accounts.getClients(account("ca.crt"), signal)).forRepository(onGhes, signal);

@@ -56,7 +56,7 @@ test("is created once for a commit and updated in place: in progress, then its o
   expect(runs()[0]?.id).toBe(first?.id);
 });
 
-test("a commit whose own app runs has a success, without the errors of a neighbour", async () => {
+test("a commit whose own app runs has a success, without the errors of another app", async () => {
   const status = { commit, state: "success", description: "cart 2 deployed to 3/3 clusters", overwrites: "anything" } as const;
   await apply({ ...message("GitRepoFailed"), own: { commits: [status], heads: new Map() } });
   expect([shown(), runs()[0]?.summary]).toEqual([[`completed success ${status.description}`], status.description]);
@@ -91,7 +91,7 @@ test("a failure has a page with a table of clusters and errors", async () => {
   `);
 });
 
-test("the same is never written twice, by this process or after a restart; an answer that was lost makes no second one", async () => {
+test("unchanged content is not written again, even after a restart; a lost response creates no duplicate", async () => {
   under.github.world.fault({ kind: "resetAfter", match: { method: "POST", path: /check-runs/ }, times: 1 });
   expect((await apply(message("GitRepoReady"))).kind).toBe("unknown");
   under.restart();
@@ -122,7 +122,7 @@ test("never has the name of a status (github-facts §1.2)", async () => {
   expect(runs()[0]?.name).toBe(`${status?.context} rollout`);
 });
 
-test("after a rollback the newer commit's says so, and the older one's that it runs", async () => {
+test("after a rollback, the newer commit's run shows the rollback, and the older commit's shows that it is deployed", async () => {
   const older = under.github.first;
   await apply(message("GitRepoReady", { commit: older }));
   await apply(message("GitRepoReady"));
@@ -179,13 +179,13 @@ test("if an update fails, the check runs are read again, because ours may be gon
   expect(under.github.world.requests.slice(asked).map((it) => it.method)).toContain("GET");
 });
 
-test("a commit that will never be deployed: cancelled, since nothing of it failed", async () => {
+test("a commit that will never be deployed is cancelled, because it did not fail", async () => {
   await apply(message("GitRepoDeploying"));
   await apply(message("GitRepoRemoved", { commitResults: [{ commit, result: "removed" }] }));
   expect(shown()).toEqual(["completed cancelled GitRepo deleted before this commit was deployed"]);
 });
 
-test("a user's token may not write one: that parks the stream, and says so", async () => {
+test("a user's token may not write one: the stream is parked with that reason", async () => {
   const octokit = under.github.octokit();
   const io = under.io({ github: async () => octokit });
   const outcome = await checkRunDestination.apply(
@@ -216,7 +216,7 @@ test("needs a repository on GitHub", async () => {
   expect(acmeShop.host).toBe("github.com");
 });
 
-test("Details lead where detailsUrl says, and nothing is written again after a restart", async () => {
+test("the Details link is detailsUrl, and nothing is written again after a restart", async () => {
   const config = hostKinds.checkRun.config({ detailsUrl: "https://rancher.example.com/c/{{gitRepo.name}}" });
   const applied = async (verify: boolean) =>
     await checkRunDestination.apply(attemptOf(config, message("GitRepoReady"), { verify }), under.io(), neverAborted);

@@ -60,7 +60,7 @@ const conclusions: Readonly<Record<Exclude<StatusWrite["state"], "pending">, Con
 };
 const states: Readonly<Record<string, StatusWrite["state"]>> = { success: "success", failure: "failure", cancelled: "error" };
 
-/** `detailsUrl`: "" if GitHub's own page is meant. */
+/** `detailsUrl` is "" to link to GitHub's own page. */
 function createCheckRunMark(
   { message, stream, config, instance, rule }: Attempt<CheckRunConfig>,
   detailsUrl: string,
@@ -68,7 +68,7 @@ function createCheckRunMark(
   const name = formatStatusContext({ name: instance.name, markName: formatMarkName(config, message) });
   const externalId = hash("sha256", [instance.cluster, stream].join("\n"), "base64url");
   const renderPage = ({ sha, state, description }: StatusWrite) => {
-    // The page is about the whole GitRepo, and must not show a neighbour's errors under a success.
+    // The page is about the whole GitRepo, and must not show the errors of another app under a success.
     const hasOwnResult = findOwnStatus(sha, message) !== undefined && (state !== "failure" || message.rollout.failure === null);
     return sha === getRunningCommit(message) && !hasOwnResult ? formatCheckRunPage(message) : escapeMarkdown(description);
   };
@@ -81,7 +81,7 @@ function createCheckRunMark(
     read: (github, { sha }) => fetchCurrentMark(github, { sha, name, externalId, isLinked: detailsUrl !== "" }),
     async write(github, write, { id, state: shown }) {
       const { state } = write;
-      // A completed run cannot be reopened: GitHub answers 200 but keeps the old outcome (Mergifyio/mergify#1989). So create a
+      // A completed run cannot be reopened: GitHub returns 200 but keeps the old outcome (Mergifyio/mergify#1989). So create a
       // new run; GitHub shows the newest run of a name.
       const isUpdated = id !== 0 && (state !== "pending" || shown === "pending");
       const content = {
@@ -103,7 +103,7 @@ function createCheckRunMark(
         head_sha: write.sha,
         external_id: externalId,
       });
-      // A truncated answer arrives as a string. The state on GitHub is then unknown.
+      // A truncated response arrives as a string. The state on GitHub is then unknown.
       if (typeof data.id !== "number") throw new Error("GitHub's response does not contain a check run");
       return data.id;
     },
@@ -121,7 +121,7 @@ async function fetchCurrentMark(
 }
 
 type DocumentedCheckRun = RestEndpointMethodTypes["checks"]["get"]["response"]["data"];
-/** A check run as GitHub lists it. GitHub's description of its API lacks `stale`. */
+/** A check run as GitHub lists it. GitHub's API description omits `stale`. */
 export type ListedCheckRun = Omit<DocumentedCheckRun, "conclusion"> & {
   readonly conclusion: DocumentedCheckRun["conclusion"] | "stale";
 };

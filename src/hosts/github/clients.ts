@@ -1,7 +1,7 @@
 import type { Octokit } from "@octokit/rest";
 import type { Repository } from "../../core/git/relation.ts";
 
-/** Authenticated clients for repositories: by a GitHub App's installations, by a token, or none at all. */
+/** Provides a client for each repository, authenticated as a GitHub App's installation, with a token, or not at all. */
 export interface GitHubClients {
   /** core/delivery handles retries and throttling. Throws NotInstalledError, or Octokit's RequestError. */
   forRepository(repository: Repository, signal: AbortSignal): Promise<Octokit>;

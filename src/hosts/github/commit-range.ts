@@ -26,7 +26,7 @@ export async function fetchCommitRange(github: GitHubContext, base: string, head
   }
 }
 
-/** History was rewritten from its root: GitHub says so with a 404 that is not "not found" (github-facts §1.6). */
+/** True if the history was rewritten from its root. GitHub reports that as a 404 with a distinct message (github-facts §1.6). */
 export function hasNoCommonAncestor(error: unknown): boolean {
   return getOctokitStatus(error) === 404 && /no common ancestor/i.test(getErrorMessage(error));
 }

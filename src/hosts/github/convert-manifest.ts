@@ -16,7 +16,7 @@ export interface RegisteredApp {
   readonly webhookSecret: string;
 }
 
-/** GitHub gave no answer, or none about the code. The code may still be unused. */
+/** GitHub did not respond, or the error is unrelated to the code. The code may still be unused. */
 export class TransientError extends Error {
   override readonly name = "TransientError";
 }

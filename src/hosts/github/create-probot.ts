@@ -25,7 +25,7 @@ export async function createProbot(options: CreateProbotOptions): Promise<Probot
     privateKey,
     ...(webhookSecret === "" ? {} : { secret: webhookSecret }),
     baseUrl,
-    // core/delivery owns retries and limits; the retry plugin would repeat a POST whose answer was lost.
+    // core/delivery handles retries and rate limits. The retry plugin would repeat a POST whose response was lost.
     Octokit: ProbotOctokit.defaults((defaults: object) => ({
       ...defaults,
       retry: { enabled: false },

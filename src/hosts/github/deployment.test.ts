@@ -64,7 +64,7 @@ const shown = () =>
 const at = (sha: string) => sha.slice(0, 7);
 const fleet = "fleet/fleet-default/shop";
 
-test("one for a rollout, with its statuses along the way; nothing is merged and no check is waited for", async () => {
+test("one deployment per rollout, with a status for each step; nothing is merged and no check is required", async () => {
   expect(await apply(message("GitRepoDeploying"))).toEqual({ kind: "delivered" });
   expect(await apply(message("GitRepoReady", { relation: "same" }))).toEqual({ kind: "delivered" });
   expect(shown()).toEqual([`${at(commit)} ${fleet}: in_progress, success`]);
@@ -72,7 +72,7 @@ test("one for a rollout, with its statuses along the way; nothing is merged and 
   expect(made?.status).toBe(201);
 });
 
-test("the one before is retired when the next one succeeds, not before", async () => {
+test("the previous deployment is deactivated only when the next one succeeds", async () => {
   const older = under.github.first;
   await apply(message("GitRepoReady", { commit: older }));
   await apply(message("GitRepoDeploying"));
@@ -81,7 +81,7 @@ test("the one before is retired when the next one succeeds, not before", async (
   expect(shown()).toEqual([`${at(older)} ${fleet}: success, inactive`, `${at(commit)} ${fleet}: in_progress, success`]);
 });
 
-test("the one before is retired in an environment of another name too, and there no other GitRepo's", async () => {
+test("the previous deployment is deactivated in a renamed environment too, but not that of another GitRepo", async () => {
   const older = under.github.first;
   await apply(message("GitRepoReady", { commit: older }), { stream: "other" }, { environment: "main" });
   await apply(message("GitRepoReady", { commit: older }), { stream: "ours" }, { environment: "main" });
@@ -95,7 +95,7 @@ test("the one before is retired in an environment of another name too, and there
   ]);
 });
 
-test("no flip to an older one: after a rollback the older commit has a new deployment, the newest of its environment", async () => {
+test("after a rollback, the older commit gets a new deployment, which is the newest of its environment", async () => {
   const older = under.github.first;
   await apply(message("GitRepoReady", { commit: older }));
   await apply(message("GitRepoReady"));
@@ -104,7 +104,7 @@ test("no flip to an older one: after a rollback the older commit has a new deplo
   expect(shown()[1]).toMatch(/: success, inactive$/);
 });
 
-test("another GitRepo's deployment in the same environment still runs: it is not retired", async () => {
+test("another GitRepo's deployment in the same environment is not deactivated", async () => {
   await apply(message("GitRepoReady", { commit: under.github.first }), { stream: "other" }, { environment: "prod" });
   await apply(message("GitRepoReady"), { stream: "ours" }, { environment: "prod" });
   expect(shown()).toEqual([`${at(under.github.first)} prod: success`, `${at(commit)} prod: success`]);
@@ -122,19 +122,16 @@ test("the environment's name is a template", async () => {
   });
 });
 
-test.each([/\/deployments$/, /\/deployments\/\d+\/statuses$/])(
-  "an answer that was lost (%s) makes no second one",
-  async (path) => {
-    under.github.world.fault({ kind: "resetAfter", match: { method: "POST", path }, times: 1 });
-    expect((await apply(message("GitRepoReady"))).kind).toBe("unknown");
-    under.restart();
-    expect(await apply(message("GitRepoReady"), { verify: true })).toEqual({ kind: "delivered" });
-    expect(await apply(message("GitRepoReady", { relation: "same" }))).toEqual({ kind: "delivered" });
-    expect(shown()).toEqual([`${at(commit)} ${fleet}: success`]);
-  },
-);
+test.each([/\/deployments$/, /\/deployments\/\d+\/statuses$/])("a lost response (%s) creates no duplicate", async (path) => {
+  under.github.world.fault({ kind: "resetAfter", match: { method: "POST", path }, times: 1 });
+  expect((await apply(message("GitRepoReady"))).kind).toBe("unknown");
+  under.restart();
+  expect(await apply(message("GitRepoReady"), { verify: true })).toEqual({ kind: "delivered" });
+  expect(await apply(message("GitRepoReady", { relation: "same" }))).toEqual({ kind: "delivered" });
+  expect(shown()).toEqual([`${at(commit)} ${fleet}: success`]);
+});
 
-test("a refusal after the deployment was made makes no second one either", async () => {
+test("a rejection after the deployment was created causes no duplicate either", async () => {
   under.github.world.fault({ kind: "serverError", status: 500, match: { method: "POST", path: /statuses$/ }, times: 1 });
   expect((await apply(message("GitRepoReady"))).kind).not.toBe("delivered");
   under.github.advance(limits.unknownOutcomeMs);
@@ -158,7 +155,7 @@ test("a closed deployment is reported again if its rollout continues", async () 
   expect(shown()).toEqual([`${at(commit)} ${fleet}: in_progress, error, in_progress`]);
 });
 
-test("its statuses lead to the environment and to the log; both are templates, the first one also in its host", async () => {
+test("its statuses link to the environment and to the log; both URLs are templates, the first including its host", async () => {
   const written = {
     environmentUrl: "https://{{gitRepo.name}}.preview.example.com/{{short commit}}",
     logUrl: "https://rancher.example.com/c/{{gitRepo.name}}",

@@ -28,7 +28,7 @@ import { type GitHubContext, getRepoParams } from "./context.ts";
 import { toPriorityHeaders } from "./throttled-fetch.ts";
 import type { GitHubRepository } from "./github-host.ts";
 
-/** Deployments of a stream that are searched for the last success. It is rare that so many in a row fail or are replaced. */
+/** The number of a stream's deployments that are searched for the last success. So many in a row rarely fail or are replaced. */
 const previousDeploymentsMax = 10;
 
 /**
@@ -36,9 +36,8 @@ const previousDeploymentsMax = 10;
  * (GitHub merges by default) and `required_contexts` is empty (github-facts §1.3). The newest deployment of an environment is the
  * active one, so a rollback creates a new deployment for the older commit. Ours are found by the stream and rollout in the
  * payload.
- *
- * `auto_inactive` is off, or GitHub would also retire the deployments of other GitRepos that still run in the environment. We
- * retire our own earlier deployment before the new one succeeds.
+ * `auto_inactive` is off, or GitHub would also deactivate the deployments of other GitRepos that still run in the environment. We
+ * deactivate our own previous deployment before the new one succeeds.
  */
 export const deploymentDestination: Destination<DeploymentConfig, GitHubRepository> = {
   async apply(attempt, io, signal): Promise<SendOutcome> {
@@ -85,10 +84,10 @@ interface DeploymentParams {
   readonly config: DeploymentConfig;
   /** The links for the running commit. Other commits get none, because they no longer run anywhere. */
   readonly links: Links;
-  /** Names the stream. */
+  /** Identifies the stream. */
   readonly key: string;
   readonly running: string;
-  /** Names the rollout of the running commit: that commit may have been deployed before. */
+  /** Identifies the rollout of the running commit, because that commit may have been deployed before. */
   readonly rollout: string;
   /** The running commit can have an earlier deployment only if the epoch is above 0. */
   readonly epoch: number;
@@ -126,8 +125,8 @@ function createDeploymentMark(params: DeploymentParams): CommitMark<GitHubReposi
       }),
     read: (github, { sha }) => fetchCurrentMark(github, { sha, params }),
     async write(github, write, { id: existingId }) {
-      // Create no deployment only to mark it as replaced. But a commit that ran before a failure is still deployed, and needs
-      // one.
+      // Do not create a deployment only to mark it as replaced. But a commit that ran before a failure is still deployed, and
+      // needs one.
       if (existingId === 0 && !isRunning(write) && write.hasRun !== true) return 0;
       const state = getState(write);
       const id = existingId === 0 ? await createDeployment(github, write, { ...params, rollout: getRollout(write) }) : existingId;
@@ -193,7 +192,7 @@ async function fetchCurrentMark(
   return { id: found, ...toMarkContent({ state, description, links, rollout: isRunning ? params.rollout : "" }) };
 }
 
-/** What we keep in a deployment to find it again. */
+/** The data stored in a deployment to find it again. */
 interface Payload {
   readonly stream?: unknown;
   readonly rollout?: unknown;
@@ -278,7 +277,7 @@ async function deactivatePrevious(
   if (previous !== null) await addStatus(github, { id: previous, state: "inactive", description: "" }, priority);
 }
 
-/** Finds the last successful deployment before `id`. Unsuccessful deployments may lie between them. */
+/** Finds the last successful deployment before `id`. There may be unsuccessful deployments between them. */
 async function findPreviousSuccess(
   github: GitHubContext,
   query: Query,

@@ -6,13 +6,13 @@ import { requireCompleteList } from "./pagination.ts";
 
 type Entry = NonNullable<RestEndpointMethodTypes["repos"]["getCommit"]["response"]["data"]["files"]>[number];
 
-/** The ids of a file without content, in SHA-1 and SHA-256. */
+/** The blob ids of an empty file, in SHA-1 and SHA-256. */
 const emptyBlobs = new Set([
   "e69de29bb2d1d6434b8b29ae775ad8c2e48c5391",
   "473a0f4c3be8a93681a267e3b1e9a7dcda1185436fe141f7749120a303721813",
 ]);
 
-/** GitHub cuts the list at 3,000 files, which is beyond our own limit (github-facts §1.6). */
+/** GitHub truncates the list at 3,000 files, which is above our own limit (github-facts §1.6). */
 export async function fetchGitHubDiff(github: GitHubContext, ref: string): Promise<readonly FileDiff[] | null> {
   const files: FileDiff[] = [];
   for (let page = 1; ; page += 1) {
@@ -32,7 +32,7 @@ export async function fetchGitHubDiff(github: GitHubContext, ref: string): Promi
 
 function toFileDiff(entry: Entry): FileDiff {
   const { filename: path, previous_filename, status, patch } = entry;
-  // The patch of a copy is against another file, so it lacks most of what was added.
+  // The patch of a copy is relative to another file, so it omits most of the added lines.
   if (status === "copied") return { path, oldPath: path, patch: null };
   const oldPath = previous_filename ?? path;
   if (patch) return { path, oldPath, patch: extractHunks(patch) };

@@ -2,7 +2,7 @@ import { toName, toObject, parseJson } from "../../core/fleet/raw-value.ts";
 import type { Fetch } from "../../http/guarded-fetch.ts";
 import { internalHeaders } from "./throttled-fetch.ts";
 
-/** The login of the assumed App: comments are found by author and marker. */
+/** The login of the fake App. It is needed because comments are found by author and marker. */
 export const dryRunBotLogin = "signalman[bot]";
 
 type Fields = Record<string, unknown>;
@@ -18,7 +18,7 @@ interface Collection {
   /** The field of an entry's body that names its list: the SHA, if the path has none. */
   readonly listedBy?: string;
   readonly newestFirst: boolean;
-  /** The field of the answer that holds the list; absent: the list is the answer. */
+  /** The field of the response that holds the list. If absent, the response is the list itself. */
   readonly field?: string;
 }
 
@@ -54,14 +54,14 @@ const collections: Readonly<Record<string, Collection>> = {
     newestFirst: true,
   },
 };
-/** `repository_dispatch`: nothing is kept of it. */
+/** The path of `repository_dispatch` requests, which are not stored. */
 const dispatchesPath = /\/repos\/[^/]+\/[^/]+\/dispatches$/;
 
-/** GitHub as `replay` and `render` assume it: every write succeeds, ids are invented, lists hold what was written before. */
+/** A fake GitHub for `replay` and `render`: every write succeeds, ids are generated, and lists return what was written before. */
 export class DryRunGitHub {
   /** "statuses owner/name sha", "comments owner/name number", … → entries, oldest first. Bounded by what one replay writes. */
   readonly #lists = new Map<string, readonly Fields[]>();
-  /** An entry's id is its place here, from 1. */
+  /** An entry's id is its index here, plus 1. */
   readonly #entries: Fields[] = [];
 
   /** Octokit's `request.fetch`. */
@@ -111,7 +111,7 @@ function matchesQuery(entry: Fields, { searchParams }: URL): boolean {
   return Object.entries(filters).every(([name, value]) => !searchParams.has(name) || searchParams.get(name) === value);
 }
 
-/** Headers as they are shown: lower case, secrets masked. */
+/** Headers for display: names in lower case, secrets masked. */
 export function maskRequestHeaders(headers: RequestInit["headers"]): Record<string, string> {
   const masked: Record<string, string> = {};
   for (const [name, value] of new Headers(headers))

@@ -40,14 +40,14 @@ export function classifyGitHubError(error: unknown, now: number): HostFailure {
     : { kind: "refused", status, ...getRejectionScope(status, reason), reason: addRemedy(reason, { status, responseHeaders }) };
 }
 
-/** Only GitHub's text tells these refusals from others with the same status (github-facts §1.1, §1.4). */
+/** Only GitHub's message distinguishes these rejections from others with the same status (github-facts §1.1, §1.4). */
 function getRejectionScope(status: number, reason: string): Pick<Extract<HostFailure, { kind: "refused" }>, "only"> {
   if (status === 422 && /no commit found|no ref found/i.test(reason)) return { only: "unknownCommit" };
   if (status === 422 && /maximum number of statuses/i.test(reason)) return { only: "fullCommit" };
   return status === 403 && /\blocked\b/i.test(reason) ? { only: "lockedConversation" } : {};
 }
 
-/** GraphQL answers 200 and says in the body what went wrong, a used-up limit included (github-facts §1.7). */
+/** GraphQL returns 200 and reports errors in the body, including an exhausted rate limit (github-facts §1.7). */
 function classifyGraphqlError(
   error: unknown,
   { errors, headers }: { errors: NonNullable<OctokitError["errors"]>; headers: ResponseHeaders },

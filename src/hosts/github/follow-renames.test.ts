@@ -20,7 +20,7 @@ function client(fetch: typeof globalThis.fetch = globalThis.fetch): Octokit {
 const status = () => ({ ...shopParameters, sha: github.first, state: "success" }) as const;
 const paths = () => github.world.requests.map(({ method, path }) => `${method} ${path.replace(/(?<=repositories\/)\d+/, "ID")}`);
 
-test.each([200, 203])("a web page with the status %i is not a written status", async (code) => {
+test.each([200, 203])("a web page with the status %i does not count as a successful write", async (code) => {
   const page = async () => new Response("<html>Sign in</html>", { status: code, headers: { "content-type": "text/html" } });
   await expect(client(page).rest.repos.createCommitStatus(status())).rejects.toMatchObject({
     status: 421,
@@ -75,7 +75,7 @@ test.each([
   [301, ["/repos/acme/shop", "/repositories/1", "/repositories/1"]],
   [302, ["/repos/acme/shop", "/repositories/1", "/repos/acme/shop", "/repositories/1"]],
   [307, ["/repos/acme/shop", "/repositories/1", "/repos/acme/shop", "/repositories/1"]],
-])("a %i is followed, and only a permanent redirect is remembered", async (status, expected) => {
+])("a %i is followed, and only a permanent redirect is cached", async (status, expected) => {
   const asked: string[] = [];
   const octokit = client(async (url) => {
     const { pathname } = new URL(url instanceof Request ? url.url : url);

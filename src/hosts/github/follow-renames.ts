@@ -60,7 +60,7 @@ function parseAddress(url: string): Address | null {
   return { origin: parsed.origin, prefix, repository, rest: `${rest ?? ""}${parsed.search}` };
 }
 
-/** "/repositories/123" if the answer sends us there, on the same host and below the same base. */
+/** "/repositories/123" if the response redirects there, on the same host and below the same base URL. */
 function getRenamedPath(response: Response, { origin, prefix }: Address): string | null {
   const to = isRedirect(response) ? URL.parse(response.headers.get("location") ?? "", origin) : null;
   if (to === null || to.origin !== origin || !to.pathname.startsWith(`${prefix}/repositories/`)) return null;

@@ -12,7 +12,9 @@ import { describeGitHubCommits, fetchMergedPullRequest, fetchOpenPullRequests } 
 import { noCache } from "../shared/commit-by-commit.ts";
 import { getOctokitStatus } from "./error-status.ts";
 
-/** The last head of each branch, with its ETag: a 304 costs nothing of the rate limit. Bounded by `limits.gitQueriesMax`. */
+/**
+ * The last head of each branch, with its ETag: a 304 does not count against the rate limit. Bounded by `limits.gitQueriesMax`.
+ */
 export type BranchHeadCache = Map<string, { readonly etag: string; readonly sha: string }>;
 
 export function createGitHubGit(github: GitHubContext, heads: BranchHeadCache, cached = noCache): HostGit {
@@ -39,7 +41,7 @@ const relations = new Map([
   ["diverged", "diverged"],
 ] as const);
 
-/** One commit a page: only the status is wanted, and page 2 leaves out the files' patches (github-facts §1.6). */
+/** Requests one commit per page, because only the status is needed. Page 2 omits the files' patches (github-facts §1.6). */
 async function compareCommits(github: GitHubContext, basehead: string): Promise<Comparison> {
   try {
     const { data } = await github.octokit.rest.repos.compareCommitsWithBasehead({
@@ -85,7 +87,7 @@ async function fetchBranchHead(
   }
 }
 
-/** The body of `application/vnd.github.sha`: the SHA alone. An older GHES may answer the whole commit. */
+/** The body of `application/vnd.github.sha` is only the SHA. An older GHES may return the whole commit. */
 function parseSha(data: unknown): string {
   const text = data instanceof ArrayBuffer ? new TextDecoder().decode(data) : data;
   const sha = typeof text === "string" ? text.trim() : (text as { sha?: unknown } | null)?.sha;

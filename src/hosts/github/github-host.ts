@@ -6,7 +6,7 @@ import { classifyGitHubError } from "./failure.ts";
 import { createGitHubGit, type BranchHeadCache } from "./git.ts";
 import { createGitHubStatuses } from "./statuses.ts";
 
-/** The destinations that only GitHub has use `GitHubContext` beside the port. */
+/** GitHub-only destinations use `GitHubContext` in addition to the common interface. */
 export type GitHubRepository = HostedRepository & GitHubContext;
 
 export function createGitHubHost(

@@ -7,13 +7,13 @@ import { toOneLine } from "../../core/text/one-line.ts";
 import type { Log } from "../../telemetry/log.ts";
 import type { Metrics } from "../../telemetry/metrics.ts";
 
-/** Ids of handled webhooks that are remembered; GitHub redelivers on request only. */
+/** The number of handled webhook ids that are kept. GitHub redelivers only on request. */
 const handledHooksMax = 10_000;
 
 export interface HookHandlers {
   readonly log: Log;
   readonly metrics: Metrics;
-  /** Commits that a push brought, oldest first, chained by their parents. */
+  /** Called with the commits of a push, oldest first, with their parents. */
   readonly onPushed: (repository: Repository, commits: readonly CommitNode[]) => void;
   /** An installation was added, removed or changed, so parked messages may succeed now. */
   readonly onInstalled: () => void;
@@ -49,7 +49,7 @@ export function listenToHooks(
   });
   const rerun = async (id: string, { clone_url }: { clone_url: string }, sha: string) => {
     const repository = parseRepository(clone_url);
-    // A standby writes nothing. It leaves the click to the next poll, which may be its own after a failover.
+    // A standby writes nothing. The next poll handles the click, possibly on this replica after a failover.
     if (repository !== null && isLeader()) await handleOnce(id, () => onRerequested(repository, sha));
   };
   probot.on("check_run.rerequested", ({ id, payload }) => rerun(id, payload.repository, payload.check_run.head_sha));

@@ -6,9 +6,9 @@ import type { Fetch } from "../../http/guarded-fetch.ts";
 import { classifyGitHubError } from "./failure.ts";
 import { newOctokit } from "./new-octokit.ts";
 
-/** A token lasts an hour. It is replaced earlier, because a write may wait for its turn after it got the token. */
+/** A token lasts an hour. It is replaced earlier, because a write may wait in a queue after it got the token. */
 const tokenRefreshMs = 3_300_000;
-/** Some of GitHub's servers learn of a token seconds after it was made, and refuse it until then (github-facts §2.1). */
+/** A new token takes seconds to reach some of GitHub's servers, which reject it until then (github-facts §2.1). */
 const tokenPropagationMs = 10_000;
 
 export interface InstallationClientOptions {
@@ -16,7 +16,7 @@ export interface InstallationClientOptions {
   /** The base URL of the REST API. */
   readonly baseUrl: string;
   readonly fetch: Fetch;
-  /** Asks GitHub for a new token. It must not use the client that it serves. */
+  /** Requests a new token from GitHub. It must not use the client that needs the token. */
   readonly createToken: () => Promise<string>;
 }
 
@@ -26,8 +26,8 @@ interface Token {
 }
 
 /**
- * A client that acts as one installation of an App. It keeps the token itself: Octokit shares a token request among all Apps of
- * the process whose installations have the same number, also if they are on different servers.
+ * A client that acts as one installation of an App. It caches the token itself, because Octokit shares a token request among all
+ * Apps of the process whose installations have the same ID, even on different servers.
  */
 export async function createInstallationClient(options: InstallationClientOptions): Promise<Octokit> {
   const { clock } = options;
@@ -39,14 +39,14 @@ export async function createInstallationClient(options: InstallationClientOption
       const token = await tokens.get();
       const isNew = clock.now() - token.createdMs < tokenPropagationMs;
       endpoint.headers.authorization = `token ${token.value}`;
-      // A refused request had no effect, so it can be sent again.
+      // A denied request had no effect, so it can be sent again.
       try {
         const response = await request(endpoint);
         if (!isNew || !isForbiddenQuery(response.data)) return response;
       } catch (error) {
         const status = getDeniedStatus(error, clock.now());
         if (status === 401 && !isNew && tries === 1) {
-          // The token was revoked before its hour was over.
+          // The token was revoked before it expired.
           tokens.discard(token);
           continue;
         }
@@ -86,13 +86,15 @@ class TokenCache {
   }
 }
 
-/** The status of a refusal that may concern the token; 0 for any other error, such as a rate limit or a locked conversation. */
+/**
+ * The status of a rejection that the token may have caused; 0 for any other error, such as a rate limit or a locked conversation.
+ */
 function getDeniedStatus(error: unknown, now: number): number {
   const failure = classifyGitHubError(error, now);
   return failure.kind === "refused" && failure.only === undefined ? failure.status : 0;
 }
 
-/** GraphQL refuses with the status 200. */
+/** GraphQL denies a request with the HTTP status 200. */
 function isForbiddenQuery(data: unknown): boolean {
   return toArray(toObject(data)["errors"]).some((it) => toObject(it)["type"] === "FORBIDDEN");
 }

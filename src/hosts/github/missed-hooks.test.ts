@@ -72,7 +72,7 @@ async function started(deliveries: readonly ReturnType<typeof delivery>[], isWor
     onRerequested: async (_, sha) => step(`write ${sha}`),
   });
   const wakeAt = vi.spyOn(clock, "wakeAt");
-  /** Returns the steps that succeeded. A poll has ended when it plans the next one. */
+  /** Returns the steps that succeeded. A poll has ended when it schedules the next one. */
   const poll = async () => {
     clock.moveTo(clock.now() + hookPollMs);
     await vi.waitUntil(() => wakeAt.mock.lastCall?.[0] === clock.now() + hookPollMs, { timeout: patienceMs, interval: 5 });
@@ -97,7 +97,7 @@ test('"Re-run" requests are found by polling: each once, oldest first, and only 
   expect(await poll()).toEqual(["page 1"]);
 });
 
-test("the first poll follows the cursor back for an hour, and the next only to the poll before", async () => {
+test("the first poll follows the cursor back for an hour, and the next only to the previous poll", async () => {
   const { poll } = await started([...others(250, 600_000), delivery("a", 900_000), ...others(300, 2 * hookMaxAgeMs)]);
   expect(await poll()).toEqual(["page 1", "page 2", "page 3", "read a", "write a"]);
   expect(await poll()).toEqual(["page 1"]);
@@ -151,7 +151,7 @@ test("polling begins as soon as the App writes a check run", async () => {
   expect(await poll()).toContain("write a");
 });
 
-test("clicks are looked for if the App's permissions cannot be read", async () => {
+test("polling continues if the App's permissions cannot be read", async () => {
   const { poll, failing } = await started([delivery("a", 1_000)]);
   failing.add("app");
   expect(await poll()).toContain("write a");

@@ -3,7 +3,7 @@ import type { Clock } from "../../clock/clock.ts";
 import type { RerunSupport } from "./rerun-support.ts";
 import { requireCompleteList } from "./pagination.ts";
 
-/** GitHub is asked this often for missed hooks. Hooks older than `hookMaxAgeMs` are no longer useful. */
+/** How often GitHub is polled for missed webhooks. Webhooks older than `hookMaxAgeMs` are no longer useful. */
 export const hookPollMs = 60_000;
 export const hookMaxAgeMs = 3_600_000;
 
@@ -19,7 +19,7 @@ interface MissedHooksOptions {
 type App = Awaited<ReturnType<Probot["auth"]>>;
 type HookDelivery = Awaited<ReturnType<App["rest"]["apps"]["listWebhookDeliveries"]>>["data"][number];
 
-/** A poll reads this much of the previous poll's time again, because GitHub may list a delivery late, and clocks differ. */
+/** Each poll overlaps the previous one by this much, because GitHub may list a delivery late, and clocks differ. */
 const overlapMs = 300_000;
 /** Pages of 100 deliveries that one poll reads. */
 const pagesMax = 100;
@@ -32,7 +32,7 @@ const pagesMax = 100;
 export function pollMissedHooks({ probot, clock, reruns, isLeader, onProblem }: MissedHooksOptions): void {
   /** The clicks of the last hour, by the id of their event. */
   const clicks = new Map<string, { readonly delivery: HookDelivery; isHandled: boolean }>();
-  /** When the last poll began that could read all of its pages. */
+  /** The start time of the last poll that read all of its pages. */
   let listedMs = -Infinity;
   const list = async (app: App) => {
     const startedMs = clock.now();

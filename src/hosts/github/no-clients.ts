@@ -2,7 +2,10 @@ import type { GitHubClients } from "./clients.ts";
 import { NotInstalledError } from "../shared/not-installed-error.ts";
 import { noOwnAccountText } from "../../core/destination/no-account.ts";
 
-/** Neither App nor token: GitHub destinations are parked with the remedy, history is Fleet's observed order. */
+/**
+ * Used if there is neither an App nor a token. GitHub destinations are parked with a remedy, and commits keep the order observed
+ * in Fleet.
+ */
 export const noGitHubClients: GitHubClients = { forRepository: throwNotInstalled, botLogin: throwNotInstalled };
 
 async function throwNotInstalled(): Promise<never> {

@@ -82,7 +82,7 @@ describe("a rate limit pauses the endpoint until the time that GitHub gives (git
   });
 });
 
-describe("no answer", () => {
+describe("no response", () => {
   test.each([500, 502, 503, 504])("after a %i the outcome of a write is unknown, and a read is retried", async (code) => {
     const page = "<!DOCTYPE html><html><title>Unicorn!</title></html>";
     answerWrite(code, page);
@@ -92,7 +92,7 @@ describe("no answer", () => {
     expect(await read()).toEqual({ kind: "retry", reason, notBeforeMs: 0, endpointUntilMs: 0 });
   });
 
-  test("after a cut connection the outcome of a write is unknown", async () => {
+  test("after a dropped connection the outcome of a write is unknown", async () => {
     const server = createServer((socket) => socket.once("data", () => socket.destroy()));
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
     nock.enableNetConnect("127.0.0.1");

@@ -9,7 +9,7 @@ export function requireCompleteList<Item>(data: readonly Item[]): readonly Item[
   return data;
 }
 
-/** The items of a list that GitHub gives in pages. A page is asked for only when its first item is wanted. */
+/** Yields the items of a paginated list. A page is requested only when its first item is needed. */
 export async function* paginate<Item>(
   pagesMax: number,
   fetchPage: (paging: { readonly per_page: number; readonly page: number }) => Promise<readonly Item[]>,

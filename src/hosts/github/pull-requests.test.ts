@@ -12,7 +12,7 @@ afterEach(async () => {
   expect(github.world.violations).toEqual([]);
 });
 
-test("an App is told from the user who has its name", async () => {
+test("an App is distinguished from a user with the same name", async () => {
   github.world.account("renovate[bot]", "Bot");
   const { git } = await hostThrough(async () => github.octokit()).open(repository, signal);
   const authors = [];

@@ -40,7 +40,7 @@ const commitsInQuery = 50;
 const pullRequestFields =
   "number title url merged mergedAt mergeCommit{oid} baseRefName headRefName baseRepository{nameWithOwner} headRefOid author{__typename login} mergedBy{__typename login}";
 
-/** Adds the message and the pull request to each commit that GitHub knows. */
+/** Adds the message and the pull request to each commit that exists on GitHub. */
 export async function describeGitHubCommits(
   github: GitHubContext,
   commits: readonly CommitNode[],
@@ -48,7 +48,8 @@ export async function describeGitHubCommits(
 ): Promise<readonly FoundCommit[]> {
   const found = [];
   const valid = commits.filter(({ sha }) => /^[0-9a-f]{7,64}$/.test(sha));
-  // For a commit of the default branch, GitHub promises only the pull request that introduced it, and no promotion.
+  // For a commit of the default branch, GitHub guarantees only the pull request that introduced it, so promotions are queried
+  // too.
   const promotions = `recent:pullRequests(baseRefName:${JSON.stringify(branch)},states:[MERGED],orderBy:{field:UPDATED_AT,direction:DESC},first:20){nodes{${pullRequestFields}}}`;
   let recent: readonly (PullRequestNode | null)[] = [];
   for (let start = 0; start < valid.length; start += commitsInQuery) {
@@ -92,7 +93,7 @@ interface BranchCommitsResponse {
 /** Each listed commit counts towards the query's cost, for its parents. */
 const pullRequestsInQuery = 20;
 
-/** Adds the commits of the branch to each commit with which a squash or a rebase ended. */
+/** Adds the commits of the source branch to the last commit of each squash or rebase. */
 async function addBranchCommits(github: GitHubContext, commits: readonly FoundCommit[]): Promise<readonly FoundCommit[]> {
   const getNumbers = ({ sha, parents, pullRequest }: FoundCommit) =>
     parents.length === 1 && pullRequest?.mergeCommit === sha && pullRequest.headSha !== sha ? [pullRequest.number] : [];
@@ -125,7 +126,7 @@ export async function fetchMergedPullRequest(github: GitHubContext, number: numb
     const node = response?.pullRequest;
     return node?.merged && node.mergeCommit ? toPullRequest(node, node.mergeCommit.oid) : null;
   } catch (error) {
-    // The number can be that of an issue, or of nothing at all.
+    // The number may belong to an issue, or may not exist.
     if ((error as { errors?: readonly { type?: string }[] }).errors?.[0]?.type === "NOT_FOUND") return null;
     throw error;
   }

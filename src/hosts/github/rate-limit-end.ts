@@ -1,6 +1,6 @@
 import { limits } from "../../core/limits.ts";
 
-/** GitHub asks for at least a minute if a secondary limit names no time (github-facts §1.7). */
+/** GitHub requires a pause of at least a minute if a secondary limit specifies no time (github-facts §1.7). */
 export const secondaryLimitMs = 60_000;
 
 /** Response headers, with lowercase names. */
@@ -8,14 +8,14 @@ export type ResponseHeaders = Readonly<Record<string, string | number | undefine
 
 /**
  * True if GitHub's message is about a secondary rate limit. Sometimes only the message distinguishes it from other errors. After
- * a burst of writes it says "abuse" or "was submitted too quickly", also with 422 (octokit/plugin-throttling.js#775).
+ * a burst of writes it contains "abuse" or "was submitted too quickly", also with 422 (octokit/plugin-throttling.js#775).
  */
 export function mentionsRateLimit(message: string): boolean {
   return /rate limit|abuse|submitted too quickly/i.test(message);
 }
 
 /**
- * The end of the pause that GitHub asks for, in milliseconds since the epoch; 0 if the response is not a rate limit (github-facts
+ * The end of the pause that GitHub requires, in milliseconds since the epoch; 0 if the response is not a rate limit (github-facts
  * §1.7). The pause is at most an hour, GitHub's longest window. `reason` is GitHub's message.
  */
 export function getRateLimitEndMs(

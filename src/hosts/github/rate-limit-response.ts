@@ -1,7 +1,7 @@
 import type { RateLimitResource } from "./rate-limits.ts";
 import { mentionsRateLimit } from "./rate-limit-end.ts";
 
-/** One of the errors that GraphQL answers with. */
+/** One of the errors in a GraphQL response. */
 export interface GraphqlError {
   readonly type?: unknown;
   readonly message?: unknown;

@@ -38,7 +38,7 @@ function advance(ms: number): void {
   clock.moveTo(clock.now() + ms);
 }
 
-/** Asks until an answer fails, `most` times at most; returns how often GitHub answered. */
+/** Queries until one fails, at most `most` times. Returns the number of successful queries. */
 async function askAll(host: GitReader, most: number): Promise<number> {
   for (let answered = 0; answered < most; answered += 1) {
     const { kind } = await host.relation({ repository, base: github.first, head: github.first }, signal);

@@ -5,15 +5,15 @@ import { getRateLimitEndMs } from "./rate-limit-end.ts";
 /** Requests that writes may need in an hour: GitHub allows 500 writes (github-facts §1.7), each after up to two reads. */
 export const gitHubWriteReserveHourly = 1_500;
 
-/** Routine questions are sent only while more than this share of the hourly limit is left. The rest belongs to outcomes. */
+/** Routine queries are sent only while more than this share of the hourly limit remains. The rest is reserved for outcomes. */
 const routineRemainingShareMin = 0.8;
-/** The share of the hourly limit that routine questions may use themselves. GitHub does not count an answer "not modified". */
+/** The share of the hourly limit that routine queries may use themselves. GitHub does not count a "not modified" response. */
 const routineShareMax = 0.1;
 
 /** GitHub's names for the hourly limits of REST and GraphQL. Secondary limits apply to both together. */
 export type RateLimitResource = "core" | "graphql";
 
-/** The owner whose limits a request counts against, and which of them. */
+/** The owner and the resource whose limit a request counts against. */
 export interface RateLimitKey {
   readonly owner: string;
   readonly resource: RateLimitResource;
@@ -21,13 +21,13 @@ export interface RateLimitKey {
 
 /** The limits of one owner, as GitHub last reported them. Times are milliseconds since the epoch. */
 interface OwnerLimits {
-  /** GitHub asked to pause all requests until this time; 0 if it did not. */
+  /** GitHub requires a pause of all requests until this time; 0 if there was none. */
   readonly pausedUntilMs: number;
   /** The number of consecutive pauses that were less than an hour apart. */
   readonly pauses: number;
   /** The hourly limit is used up until this time; 0 if it was never used up. */
   readonly exhaustedUntilMs: Readonly<Record<RateLimitResource, number>>;
-  /** The routine questions that GitHub has counted since `hourly` was last reset. */
+  /** The routine queries that GitHub has counted since `hourly` was last reset. */
   readonly routineCount: number;
   /** The hourly REST limit, the remaining requests and the reset time; null if GitHub has not reported them. */
   readonly hourly: { readonly limit: number; readonly remaining: number; readonly resetMs: number } | null;
@@ -44,8 +44,8 @@ const hourMs = 3_600_000;
 
 /**
  * Tracks each owner's rate limits from GitHub's responses (github-facts §1.7); an App has limits for each installation. All
- * requests share this state, so GitHub refuses one request and not a hundred. History queries leave enough of the limit for
- * writes until it resets, and routine questions leave most of it for both.
+ * requests share this state, so GitHub rejects one request and not a hundred. History queries leave enough of the limit for
+ * writes until it resets, and routine queries leave most of it for both.
  */
 export class RateLimits {
   /** At most `limits.cachedInstallationsMax`. The least recently updated owner is evicted. */
@@ -92,7 +92,7 @@ export class RateLimits {
         `the rest of GitHub's rate limit for ${owner} is reserved for outcomes`,
         hourly.resetMs - now,
       );
-    // Nothing is written by GraphQL.
+    // Writes do not use GraphQL, so its limit needs no reserve.
     const reservedMs = isQuery && resource === "core" ? getReservedUntilMs(current) - now : 0;
     return reservedMs > 0
       ? createRateLimitResponse(
@@ -107,7 +107,7 @@ function canSendRoutine({ limit, remaining }: NonNullable<OwnerLimits["hourly"]>
   return remaining > limit * routineRemainingShareMin && routineCount < limit * routineShareMax;
 }
 
-/** GitHub asks for exponential backoff on repeated secondary limits (github-facts §1.7). The pause doubles, up to an hour. */
+/** GitHub requires exponential backoff on repeated secondary limits (github-facts §1.7). The pause doubles, up to an hour. */
 function extendPause(
   { pausedUntilMs, pauses }: OwnerLimits,
   { untilMs, now }: { untilMs: number; now: number },
@@ -136,7 +136,7 @@ function parseHourlyLimit(headers: Headers, now: number): OwnerLimits["hourly"] 
     Number(headers.get(`x-ratelimit-${it}`) ?? NaN),
   );
   if (!(limit > 0 && remaining >= 0 && resetSeconds > 0)) return null;
-  // A clock that is slow must not make the hour longer.
+  // A local clock that is behind must not extend the wait beyond an hour.
   return { limit, remaining, resetMs: Math.min(resetSeconds * 1_000, now + hourMs) };
 }
 

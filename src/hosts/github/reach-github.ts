@@ -3,14 +3,14 @@ import type { Fetch } from "../../http/guarded-fetch.ts";
 import { classifyGitHubError } from "./failure.ts";
 import { newOctokit } from "./new-octokit.ts";
 
-/** The way to GitHub's API for requests that need no credentials. */
+/** The connection to GitHub's API for requests that need no credentials. */
 export interface AnonymousAccess {
   readonly apiUrl: string;
   readonly fetch: Fetch;
   readonly now: () => number;
 }
 
-/** Rejects if GitHub's API does not answer. A refusal counts as an answer: an Enterprise Server may refuse anonymous users. */
+/** Rejects if GitHub's API does not respond. A 4xx counts as a response: an Enterprise Server may deny anonymous users. */
 export async function checkGitHubReachable(access: AnonymousAccess, stopped: AbortSignal): Promise<void> {
   const octokit = await newOctokit({ baseUrl: access.apiUrl, fetch: access.fetch });
   const signal = AbortSignal.any([stopped, AbortSignal.timeout(limits.gitHubRequestMs)]);

@@ -22,7 +22,7 @@ const config = { type: "repositoryDispatch", eventType: "fleet" } as const;
 const apply = (message = createSampleMessage("GitRepoReady")) =>
   dispatchDestination.apply(attemptOf(config, message), under.io(), neverAborted);
 
-test("wakes a workflow with the event as its payload, and the message's id", async () => {
+test("triggers a workflow with the event as its payload, and the message's id", async () => {
   expect(await apply()).toEqual({ kind: "delivered" });
   const [{ eventType, payload } = { eventType: "", payload: {} }] = under.github.shop.dispatches;
   expect(eventType).toBe("fleet");
@@ -30,11 +30,11 @@ test("wakes a workflow with the event as its payload, and the message's id", asy
   expect(payload).toMatchObject({ id: createSampleMessage("GitRepoReady").id, type: "GitRepoReady" });
 });
 
-test.each(eventTypes)("the payload of %s has no more properties than GitHub takes", async (event) => {
+test.each(eventTypes)("the payload of %s has no more properties than GitHub accepts", async (event) => {
   expect(await apply(createSampleMessage(event))).toEqual({ kind: "delivered" });
 });
 
-test("an answer that was lost is not known to have arrived: it is sent again under the same id", async () => {
+test("after a lost response, the dispatch is sent again with the same id", async () => {
   under.github.world.fault({ kind: "resetAfter", match: { method: "POST", path: /dispatches/ }, times: 1 });
   expect((await apply()).kind).toBe("unknown");
   expect(await apply()).toEqual({ kind: "delivered" });

@@ -9,9 +9,9 @@ import type { Destination } from "../../destinations/destination.ts";
 import type { GitHubRepository } from "./github-host.ts";
 
 /**
- * `repository_dispatch` starts workflows. GitHub cannot be asked which dispatches it got, so after a lost answer a dispatch may
- * be sent twice, with the same `client_payload.id`. The payload is the message's id plus the five properties of `format: event`;
- * GitHub allows ten.
+ * `repository_dispatch` starts workflows. GitHub cannot list the dispatches that it received, so after a lost response a dispatch
+ * may be sent twice, with the same `client_payload.id`. The payload is the message's id plus the five properties of `format:
+ * event`; GitHub allows ten.
  */
 export const dispatchDestination: Destination<RepositoryDispatchConfig, GitHubRepository> = {
   async apply({ repository, message, stream, config }, io, signal): Promise<SendOutcome> {

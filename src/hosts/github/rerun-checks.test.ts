@@ -30,13 +30,13 @@ test('"Re-run" writes our check runs as they are, in place, and nobody else\'s',
   expect(github.world.violations).toEqual([]);
 });
 
-test("our run is found behind 150 runs of another App, and `stale` is not written back", async () => {
+test("our run is found after 150 runs of another App, and `stale` is not written back", async () => {
   const under = await destinationUnderTest({ asApp: true });
   const { first: sha, shop, world } = under.github;
   for (let id = 1; id <= 151; id += 1) shop.checkRuns.add(sha, { name: `run ${id}` }, { id, nowMs: world.now() });
   const { octokit } = await under.io().host.open(acmeShop, neverAborted);
   const written: object[] = [];
-  // The simulated GitHub has one App, and lets no run grow stale.
+  // The simulated GitHub has one App, and never marks a run as stale.
   octokit.hook.after("request", ({ data }, options) => {
     if (options.method === "PATCH") written.push(options);
     const { check_runs: listed = [] } = data as { check_runs?: { id: number }[] };

@@ -3,12 +3,12 @@ import type { Clock } from "../../clock/clock.ts";
 import type { Fetch } from "../../http/guarded-fetch.ts";
 import { getOctokitStatus } from "./error-status.ts";
 
-/** An answer is kept for half of the time that a poll looks back, so no click is lost when the App's settings change. */
+/** A result is cached for half of the time that a poll looks back, so no click is lost when the App's settings change. */
 const resultCachedMs = 1_800_000;
 
 /**
- * Knows whether the App's deliveries can hold a click on "Re-run". GitHub sends one only to an App that may write checks
- * (github-facts §1.9). The Notifications cannot tell, because a check run outlives its destination.
+ * Tracks whether the App's webhook deliveries can contain a click on "Re-run". GitHub sends one only to an App that may write
+ * checks (github-facts §1.9). This cannot be derived from the Notifications, because a check run outlives its destination.
  */
 export class RerunSupport {
   readonly #clock: Clock;
@@ -19,7 +19,7 @@ export class RerunSupport {
     this.#clock = clock;
   }
 
-  /** Wraps the App's `fetch`. A check run that it writes can be clicked at once, whatever GitHub has answered before. */
+  /** Wraps the App's `fetch`. A check run that it writes can be clicked immediately, regardless of the cached result. */
   wrapFetch(fetch: Fetch): Fetch {
     return async (input, init) => {
       const response = await fetch(input, init);

@@ -7,7 +7,7 @@ import { createGitHubHost } from "./github-host.ts";
 import { getThrottleConfig, createThrottledFetch, routineQueryHeaders } from "./throttled-fetch.ts";
 import { TokenClients } from "./token-clients.ts";
 
-describe("routine questions and the hourly limit", () => {
+describe("routine queries and the hourly limit", () => {
   let github: GitHubUnderTest;
   let clock: VirtualClock;
   let clients: TokenClients;
@@ -29,7 +29,7 @@ describe("routine questions and the hourly limit", () => {
 
   const ask = async (isRoutine: boolean) => await reader.branchHead({ repository, branch: "main", isRoutine }, signal);
 
-  /** Moves the branch before each question, so that none is free. Returns how often GitHub answered. */
+  /** Moves the branch before each query, so that none gets a free 304. Returns the number of successful queries. */
   async function askAll(isRoutine: boolean): Promise<number> {
     for (let answered = 0; ; answered += 1) {
       await github.shop.git.commit({ "fleet.yaml": `${isRoutine} ${answered}` }, { message: "Move" });
@@ -37,7 +37,7 @@ describe("routine questions and the hourly limit", () => {
     }
   }
 
-  test("they stop at a tenth of it, outcomes' questions and writes go on, and the next hour brings them back", async () => {
+  test("they stop at a tenth of it and resume in the next hour, while other queries and writes continue", async () => {
     expect(await askAll(true)).toBe(2);
     expect(await ask(true)).toMatchObject({
       kind: "unavailable",
@@ -65,7 +65,7 @@ describe("routine questions and the hourly limit", () => {
   });
 });
 
-test("routine questions delay no other question: they go one a second, in turns that are left unused", async () => {
+test("routine queries delay no other query: they run once a second, while the queue is idle", async () => {
   const clock = new VirtualClock(0);
   const sent: string[] = [];
   const fetch = createThrottledFetch({

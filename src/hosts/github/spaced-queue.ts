@@ -17,7 +17,7 @@ export class SpacedQueue {
     this.#gapMs = gapMs;
   }
 
-  /** Runs `work` in its turn and returns its result. An aborted `signal` skips the pause, but not the previous task. */
+  /** Queues `work` and returns its result. An aborted `signal` skips the pause, but not the wait for the previous task. */
   async run<T>({ owner, signal }: { owner: string; signal: AbortSignal }, work: () => Promise<T>): Promise<T> {
     return await this.#queue.run(owner, async () => {
       const nextMs = (this.#endedMs.get(owner) ?? -Infinity) + this.#gapMs;
@@ -30,7 +30,7 @@ export class SpacedQueue {
     });
   }
 
-  /** Waits until a turn of the owner has passed unused. It takes no place in the queue, so it delays no task. */
+  /** Waits until no task of the owner has ended for two gaps. It does not join the queue, so it delays no task. */
   async waitUntilIdle({ owner, signal }: { owner: string; signal: AbortSignal }): Promise<void> {
     while (!signal.aborted) {
       const ms = (this.#endedMs.get(owner) ?? -Infinity) + 2 * this.#gapMs - this.#clock.now();

@@ -59,7 +59,7 @@ const status = () => ({ owner: "acme", repo: "shop", sha: github.first, state: "
 const asked = (path: RegExp) => github.world.requests.filter((it) => path.test(it.path)).length;
 
 describe("the App", () => {
-  test("writes as its bot; the installation is asked for once, and the token once", async () => {
+  test("writes as its bot; the installation and the token are each requested once", async () => {
     github.world.install("acme/shop");
     const { clients } = await start();
     const [octokit, again] = await Promise.all([
@@ -117,7 +117,7 @@ describe("the App", () => {
     expect(github.world.statuses("acme/shop", github.first)).toHaveLength(2);
   });
 
-  test("Octokit repeats nothing by itself, and does not wait: core/delivery owns both", async () => {
+  test("Octokit does not retry or throttle, because core/delivery does both", async () => {
     github.world.install("acme/shop");
     const { clients, clock } = await start();
     const octokit = await clients.forRepository(repository, signal);

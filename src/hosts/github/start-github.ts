@@ -23,13 +23,13 @@ import type { IsOwnHost } from "../../core/destination/account.ts";
 import { addSshHost } from "../../core/destination/host.ts";
 
 export interface GitHubService {
-  /** Signalman's own. */
+  /** The clients of Signalman's own account. */
   readonly clients: GitHubClients;
   /** True for hosts whose repositories `clients` can write to. */
   readonly isOwnHost: IsOwnHost;
   /** For accounts that Notifications name. */
   readonly connect: GitHubConnector;
-  /** null without the App's endpoint. */
+  /** null if the webhook endpoint is disabled. */
   readonly hooks: HookHandler | null;
 }
 
@@ -39,13 +39,13 @@ export interface StartGitHubOptions extends HookHandlers {
   readonly metrics: Metrics;
   /** For the GitHub instance in the settings; the global fetch by default. */
   readonly fetch?: Fetch;
-  /** For a GitHub instance that a Notification names. It may refuse addresses (http/client). */
+  /** For a GitHub instance that a Notification names. It may block addresses (http/client). */
   readonly guardedFetch: GuardedFetchFactory;
 }
 
 export const hooksPath = "/api/github/webhooks";
 
-/** Connects to GitHub as the settings say: by an App (Probot, loaded only then), by a token, or not at all. */
+/** Connects to GitHub as configured: with an App (Probot is loaded only then), with a token, or not at all. */
 export async function startGitHub(options: StartGitHubOptions): Promise<GitHubService> {
   const { settings } = options;
   const connect: GitHubConnector = (connection) => connectAccount(connection, options);
@@ -58,7 +58,7 @@ export async function startGitHub(options: StartGitHubOptions): Promise<GitHubSe
   return { clients: await connect(own), isOwnHost, connect, hooks: null };
 }
 
-/** The base URL, hosts and `fetch` of a connection. Each account is paced separately, because it has its own rate limits. */
+/** The base URL, hosts and `fetch` of a connection. Each account is throttled separately, because it has its own rate limits. */
 function createTransport(
   {
     apiUrl,

@@ -33,7 +33,7 @@ function underTest(throttle: ThrottleConfig = noPace) {
 /** Runs all pending work that does not wait for the clock. */
 const settle = async () => await new Promise((resolve) => setImmediate(resolve));
 
-describe("pacing of GitHub requests (github-facts §1.7)", () => {
+describe("throttling of GitHub requests (github-facts §1.7)", () => {
   test("a second between two writes for one owner; other owners and reads do not wait", async () => {
     const { clock, sent, fetch } = underTest(getThrottleConfig("https://api.github.com"));
     clock.moveTo(5_000);
@@ -95,7 +95,7 @@ describe("pacing of GitHub requests (github-facts §1.7)", () => {
     expect(sent.slice(3)).toEqual([`125 GET ${path("commits/heads%2Fmain")}`, `250 GET ${path("compare/b...c")}`]);
   });
 
-  test("GraphQL queries are paced separately for each owner, and the internal owner header is not sent", async () => {
+  test("GraphQL queries are throttled separately for each owner, and the internal owner header is not sent", async () => {
     const { clock, sent, fetch } = underTest(getThrottleConfig("https://api.github.com"));
     const graphql = "https://api.github.com/graphql";
     const ask = async (owner: string) => await fetch(graphql, { method: "POST", headers: { a: "b", ...toOwnerHeaders(owner) } });
@@ -128,7 +128,7 @@ describe("pacing of GitHub requests (github-facts §1.7)", () => {
     expect(sent).toHaveLength(1);
   });
 
-  test("token requests and GraphQL queries are not paced as writes", async () => {
+  test("token requests and GraphQL queries are not throttled as writes", async () => {
     const { sent, fetch } = underTest(getThrottleConfig("https://api.github.com"));
     for (const path of ["/app/installations/7/access_tokens", "/graphql", "/graphql"])
       await fetch(`https://api.github.com${path}`, { method: "POST" });

@@ -8,25 +8,25 @@ import { SpacedQueue } from "./spaced-queue.ts";
 import { WriteBudget } from "./write-budget.ts";
 import type { WritePriority } from "../../ports/git-host.ts";
 
-/** GitHub asks for a second between two writes (github-facts §1.7). */
+/** GitHub requires a second between two writes (github-facts §1.7). */
 const gitHubWriteGapMs = 1_000;
 /**
  * GitHub allows 900 points a minute (github-facts §1.7). 60 writes of 5 points, each after two reads, leave 480 points for
  * history requests.
  */
 export const gitHubQueryGapMs = 125;
-/** Routine questions are spaced this many times as far as other questions: one a second. */
+/** The gap between routine queries is this many times that of other queries, which allows one per second. */
 const routineGapFactor = 8;
 /** Writes per owner and hour. GitHub allows 500, including those of people and other programs (github-facts §1.7). */
 export const gitHubWritesHourly = 480;
 /** A write that exceeds the budget is checked again after this: a more important message may have replaced it. */
 const budgetRecheckMs = 60_000;
 
-/** Milliseconds between two requests of a kind for one owner. */
+/** The limits on the request rate for one owner. */
 export interface ThrottleConfig {
   /** From the end of a write to the next one. */
   readonly writeGapMs: number;
-  /** From one question about history to the next one. */
+  /** From one history query to the next one. */
   readonly queryGapMs: number;
   /** Writes in an hour; absent if there is no limit. */
   readonly writesHourly?: number;
@@ -50,7 +50,7 @@ const historyQueryPath = /\/repos\/[^/]+\/[^/]+\/(compare\/|commits\/[^/?]+(\?|$
  * - Every request ends within `limits.gitHubRequestMs`.
  * - Writes for one owner run one at a time, with a pause between them, within GitHub's hourly limit. They never wait for reads.
  * - History queries are spaced out, and leave enough of the hourly limit for writes.
- * - Routine questions use only turns that history queries leave unused, and only the first part of the hourly limit.
+ * - Routine queries run only while no history query does, and use only the first part of the hourly limit.
  * - While a rate limit applies, requests are not sent. They get a local 429 like GitHub's.
  * - GraphQL is used only for queries. The caller names the owner with `toOwnerHeaders`.
  */
@@ -103,8 +103,8 @@ export function createThrottledFetch({ clock, fetch, throttle, limitScope = "own
 }
 
 /**
- * The pace for an API base. GitHub's secondary limits ask for a second between writes, and count the requests of a minute
- * (github-facts §1.7); a GHES has none by default (github-facts §1.10), nor has a simulator.
+ * The throttling for an API base URL. GitHub's secondary limits require a second between writes, and count requests per minute
+ * (github-facts §1.7). A GHES has no limits by default (github-facts §1.10), and neither has a simulator.
  */
 export function getThrottleConfig(baseUrl: string): ThrottleConfig {
   const isGitHubCloud = /(^|\.)(github\.com|ghe\.com)$/.test(new URL(baseUrl).hostname);
@@ -119,10 +119,9 @@ const routineHeader = "x-signalman-routine";
 /** Headers for `createThrottledFetch` only. They are not sent to GitHub. */
 export const internalHeaders = [ownerHeader, priorityHeader, routineHeader];
 
-/** The header of a question that no report waits for. */
+/** Marks a routine query, which is one that no report waits for. */
 export const routineQueryHeaders: Readonly<Record<string, string>> = { [routineHeader]: "1" };
 
-/** The header that sets the priority of a write. */
 export function toPriorityHeaders(priority: WritePriority): Readonly<Record<string, string>> {
   return { [priorityHeader]: priority };
 }

@@ -12,7 +12,7 @@ export interface TokenClientsOptions {
   readonly fetch: Fetch;
 }
 
-/** A token in place of an App, through @octokit/rest. */
+/** Clients that authenticate with a token instead of an App, through @octokit/rest. */
 export class TokenClients implements GitHubClients {
   readonly #options: TokenClientsOptions;
   #client: Octokit | null = null;

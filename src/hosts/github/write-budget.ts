@@ -14,7 +14,7 @@ const hourMs = 3_600_000;
 
 /**
  * Counts each owner's writes of the last hour, and keeps them within GitHub's limit (github-facts §1.7). The count is in memory,
- * so a new process starts at zero. If it then writes too much, GitHub answers with a secondary limit.
+ * so a new process starts at zero. If it then writes too much, GitHub applies a secondary limit.
  */
 export class WriteBudget {
   readonly #hourly: number;

@@ -6,8 +6,9 @@ import * as responses from "./responses.ts";
 import type { GitLabProject } from "./project.ts";
 
 /**
- * GitLab ends the list without a sign, before the file with which it would reach 50,000 lines. It lists no patch above 200 KB,
- * so below this count the next file would need lines of under five bytes. Its limits of files and bytes are beyond our own.
+ * GitLab silently truncates the list before the file with which it would reach 50,000 lines. It lists no patch above 200 KB, so
+ * below this count, truncation would require a next file with lines of under five bytes. Its limits on files and bytes are above
+ * our own.
  */
 const untruncatedLinesMax = 5_000;
 
@@ -22,7 +23,7 @@ export async function fetchGitLabDiff(project: GitLabProject, sha: string): Prom
 async function readDiff({ api, root }: GitLabProject, sha: string): Promise<readonly FileDiff[] | null> {
   const commit = root + encodePath`/repository/commits/${sha}`;
   const files: FileDiff[] = [];
-  // Older releases do not say whether a patch is empty, or was too large.
+  // Older releases do not distinguish an empty patch from one that was too large.
   const ambiguous = new Set<FileDiff>();
   for await (const { new_path, old_path, diff, too_large, collapsed } of api.list(`${commit}/diff`, responses.diffs)) {
     const hunks = extractHunks(diff);
@@ -35,7 +36,7 @@ async function readDiff({ api, root }: GitLabProject, sha: string): Promise<read
   const lines = files.flatMap(({ patch }) => (patch ? patch.split("\n") : []));
   const mayBeTruncated = files.length === 0 || lines.length > untruncatedLinesMax;
   if (!mayBeTruncated && ambiguous.size === 0) return files;
-  // The commit's own count of changed lines knows no limit.
+  // The commit's own count of changed lines is never truncated.
   const { stats } = await api.get(commit, responses.commitStats);
   if (stats?.total === lines.filter((it) => /^[-+]/.test(it)).length) return files;
   return mayBeTruncated ? null : files.map((it) => (ambiguous.has(it) ? { ...it, patch: null } : it));

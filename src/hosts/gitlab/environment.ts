@@ -11,8 +11,8 @@ import * as responses from "./responses.ts";
 import { type GitLabProject, getGitLabRef, fromGitLabState, gitLabStates } from "./project.ts";
 
 /**
- * GitLab's deployments. The newest successful one counts as what runs, so a rollback makes a new one for the older commit. A
- * finished deployment of a replaced commit stays as it is: GitLab has no "inactive".
+ * GitLab's deployments. The newest successful one counts as running, so a rollback creates a new one for the older commit. A
+ * finished deployment of a replaced commit is left unchanged, because GitLab has no "inactive" state.
  */
 export const environmentDestination: Destination<EnvironmentConfig, HostedRepository & GitLabProject> = {
   async apply(attempt, io, signal) {
@@ -56,7 +56,7 @@ function createDeploymentMark(environment: string, message: Message): CommitMark
   };
 }
 
-/** null if the project has CI/CD or environments switched off, and so has no deployments. Any other 403 is about the token. */
+/** null if CI/CD or environments are disabled in the project, which then has no deployments. Any other 403 is about the token. */
 async function nullIfDisabled<Result>({ api, root }: GitLabProject, request: Promise<Result>): Promise<Result | null> {
   try {
     return await request;

@@ -42,7 +42,7 @@ test("after an automatic rebase, a merge request has the commit that landed, and
   }
 });
 
-test("a project with merge requests switched off has none", async () => {
+test("a project with merge requests disabled has none", async () => {
   await commit();
   server.project.disabled.add("mergeRequests");
   expect(landingsIn(await since(first))).toMatchObject([{ pullRequest: null }]);
@@ -57,7 +57,7 @@ test("a long range costs one request for each landing, and none for the commits 
   expect(server.project.requests).toHaveLength(6);
 });
 
-test("a question that needs more requests than the rate limit allows goes on where it stopped", async () => {
+test("a query that needs more requests than the rate limit allows resumes where it stopped", async () => {
   for (let count = 0; count < 4; count += 1) await merged("automatic-rebase", 2);
   server.project.limit = { requestsMax: 6, periodMs: 3_600_000 };
   const kinds: string[] = [];

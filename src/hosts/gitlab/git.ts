@@ -68,12 +68,12 @@ function createCommitApi(project: GitLabProject): CommitApi {
         if (isResponseError(error, 500)) await compareCommits(project, base, head);
         throw error;
       }
-      // A range with an unknown commit must fail as such, and not pass for an empty one or for an outage.
+      // A range with an unknown commit must fail with that error, and must not be mistaken for an empty range or an outage.
       if (isEmpty) await compareCommits(project, base, head);
     },
     get: (sha) => api.get(root + encodePath`/repository/commits/${sha}`, responses.commit, { stats: "false" }),
     async *listBranchCommits(number) {
-      // Some releases list these commits without their parents. Then only git's subject shows a merge.
+      // Some releases list these commits without their parents. Then only the commit's subject identifies a merge.
       for await (const it of api.list(`${root}/merge_requests/${number}/commits`, responses.commits))
         yield it.parents.length === 0 && /^Merge (?:remote-tracking )?branch /.test(it.message)
           ? { ...it, parents: ["", ""] }
@@ -84,7 +84,8 @@ function createCommitApi(project: GitLabProject): CommitApi {
       for await (const it of listMergeRequests(project, encodePath`/repository/commits/${sha}/merge_requests`)) {
         if (it.state !== "merged" || it.target_project_id !== id) continue;
         const request = toMergedRequest(it, getLandedCommit(it) ?? sha);
-        // After an automatic rebase no field names the commit that landed. It is the one that has the merge request, but is not in it.
+        // After an automatic rebase, no field names the commit that landed. It is the commit that GitLab associates with the
+        // merge request, but that is not among the request's own commits.
         const commits = it.merge_commit_sha === null && request.pullRequest.mergeCommit !== sha ? await own(request) : [];
         const hasLanded =
           commits.length > 0 && commits.length < branchCommitsMax && commits.every((commit) => commit.sha !== sha);
@@ -123,13 +124,13 @@ async function* listMergeRequests(
   }
 }
 
-/** For `catch`. A project can switch merge requests off. A token that lacks a scope is refused in other words. */
+/** For `catch`. A project can disable merge requests. A token with a missing scope is denied with a different message. */
 function nullIfDisabled(error: unknown): null {
   if (isResponseError(error, 403, /^403 Forbidden$/)) return null;
   throw error;
 }
 
-/** A fast-forward makes no merge commit. */
+/** A fast-forward creates no merge commit. */
 function getLandedCommit({ merge_commit_sha, squash_commit_sha, sha }: MergeRequest): string | null {
   return merge_commit_sha ?? squash_commit_sha ?? sha;
 }

@@ -19,7 +19,7 @@ beforeEach(async () => {
 });
 afterEach(async () => Promise.all([server.close(), hosts.close()]));
 
-/** Sends a message as a new process would, which remembers nothing. */
+/** Sends a message as a new process would, with empty caches. */
 async function send(written: HostSpec, event: Message["event"], changes: SampleOverrides = {}, host = hosts.as(server)) {
   const message = createSampleMessage(event, {
     commit: first,
@@ -70,7 +70,7 @@ test("the job of a deleted GitRepo is canceled, though its branch is no longer k
   expect(server.project.jobs).toMatchObject([{ status: "canceled", ref: "main" }]);
 });
 
-test("a title runs no command, the comment is found behind an empty page, and the merged branch gets no pipeline", async () => {
+test("a title runs no command, the comment is found after an empty page, and the merged branch gets no pipeline", async () => {
   const headSha = await server.git.commit({ a: "" }, { branch: "change", parents: [first] });
   const number = await server.openPullRequest("change", "/close");
   const { notes } = server.project.mergeRequest(number);
@@ -103,7 +103,7 @@ test("the newest successful deployment is the commit that runs, and a repeated m
   ]);
 });
 
-test("a project with CI/CD switched off gets no deployment, but a token without the right is refused", async () => {
+test("a project with CI/CD disabled gets no deployment, but a token without the permission is denied", async () => {
   const reader = hosts.as(server, { token: server.tokens.reader });
   expect(await send({ deployment: {} }, "GitRepoReady", {}, reader)).not.toEqual({ kind: "delivered" });
   server.project.disabled.add("builds");

@@ -22,7 +22,7 @@ export const gitLabAdapter: RestAdapter = {
     "Grant the token the scope api and a role that can merge into the branch (Maintainer, if the branch is protected)",
   async open(api, name): Promise<HostedRepository & GitLabProject> {
     const { id, path_with_namespace, default_branch } = await api.getCached(encodePath`/projects/${name}`, responses.project);
-    // A project that has moved takes no writes under its former path.
+    // A project that has moved accepts no writes under its previous path.
     const root = encodePath`/projects/${path_with_namespace === name ? name : id}`;
     const project = { api, root, id, defaultBranch: default_branch ?? "" };
     return {
@@ -47,8 +47,8 @@ export const gitLabAdapter: RestAdapter = {
 function createGitLabComments({ api, root }: GitLabProject): HostComments {
   const getNotesPath = (number: number) => `${root}/merge_requests/${number}/notes`;
   return {
-    // GitLab runs a line that begins with "/" as a command of the token's user; older releases can do so inside a code block. An
-    // invisible space prevents that. GitLab drops carriage returns before it looks.
+    // GitLab runs a line that begins with "/" as a command of the token's user; older releases can do so inside a code block. A
+    // zero-width space prevents that. GitLab removes carriage returns before it searches for commands.
     sanitizeBody: (body) =>
       body
         .replaceAll("\r", "")

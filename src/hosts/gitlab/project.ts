@@ -11,7 +11,7 @@ export interface GitLabProject {
   readonly defaultBranch: string;
 }
 
-/** The branch or tag of a status or deployment. GitLab needs one, so a pinned commit is shown under the default branch. */
+/** The branch or tag of a status or deployment. GitLab requires one, so a pinned commit is shown under the default branch. */
 export function getGitLabRef(
   { defaultBranch }: GitLabProject,
   gitRepo: FollowedRef,
@@ -21,7 +21,7 @@ export function getGitLabRef(
   return /^[0-9a-f]{7,64}$/.test(revision) ? { ref: defaultBranch, tag: false } : { ref: revision, tag: true };
 }
 
-/** GitLab's words for the states of jobs and deployments. Our "error" means: not deployed, but not failed. */
+/** GitLab's names for the states of jobs and deployments. Our "error" means: not deployed, but not failed. */
 export const gitLabStates = {
   pending: "running",
   success: "success",

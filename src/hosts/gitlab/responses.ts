@@ -2,7 +2,7 @@ import type * as GitLab from "@gitbeaker/core";
 import { z } from "zod";
 import type { ResponseFields } from "../shared/response-fields.ts";
 
-/** The parts of GitLab's answers that are read. */
+/** The fields that are read from GitLab's responses. */
 export const user = z.object({ id: z.number(), username: z.string() } satisfies ResponseFields<GitLab.SimpleUserSchema>);
 
 export const project = z.object({
@@ -15,7 +15,7 @@ export const branch = z.object({
   commit: z.object({ id: z.string() } satisfies ResponseFields<GitLab.CommitSchema>),
 } satisfies ResponseFields<GitLab.BranchSchema>);
 
-/** GitLab gives no account with a commit. Only a user's private address has the login: `ID-LOGIN@users.noreply.HOST`. */
+/** GitLab returns no account with a commit. Only a user's private address contains the login: `ID-LOGIN@users.noreply.HOST`. */
 const privateAddress = /^\d+-([\w.-]+)@users\.noreply\./;
 
 export const commit = z
@@ -37,7 +37,7 @@ export const commit = z
   }));
 export const commits = z.array(commit);
 
-/** `merge_user` replaces `merged_by`, which is deprecated. The client's type lacks it. */
+/** `merge_user` replaces `merged_by`, which is deprecated. The client's type omits it. */
 type MergeRequest = GitLab.MergeRequestSchema & { readonly merge_user: GitLab.MergeRequestSchema["merged_by"] };
 
 export const mergeRequest = z.object({
@@ -59,7 +59,7 @@ export const mergeRequest = z.object({
 } satisfies ResponseFields<MergeRequest>);
 export const mergeRequests = z.array(mergeRequest);
 
-/** Newer releases say why a patch is missing. The client's type lacks these fields. */
+/** Newer releases report why a patch is missing. The client's type omits these fields. */
 type Diff = GitLab.CommitDiffSchema & { readonly too_large: boolean; readonly collapsed: boolean };
 
 export const diffs = z.array(
@@ -76,7 +76,7 @@ export const commitStats = z.object({
   stats: z.object({ total: z.number() }).nullish(),
 } satisfies ResponseFields<GitLab.ExpandedCommitSchema>);
 
-/** GitLab sends `pipeline_id`, which the client's type lacks. */
+/** GitLab sends `pipeline_id`, which the client's type omits. */
 type Job = GitLab.CommitStatusSchema & { readonly pipeline_id: number };
 
 export const job = z.object({
@@ -94,7 +94,7 @@ export const notes = z.array(
   z.object({ id: z.number(), body: z.string(), author: user.nullable() } satisfies ResponseFields<GitLab.MergeRequestNoteSchema>),
 );
 
-/** "disabled" if the project's settings have switched the feature off. The client's type lacks these fields. */
+/** "disabled" if the project's settings disable the feature. The client's type omits these fields. */
 export const features = z.object({
   builds_access_level: z.string().nullish(),
   environments_access_level: z.string().nullish(),

@@ -8,7 +8,7 @@ import { type GitLabProject, getGitLabRef, fromGitLabState, gitLabStates } from 
 
 type Job = z.output<typeof responses.job>;
 
-/** GitLab refuses a status with a longer link. The status matters more than its link. */
+/** GitLab rejects a status with a longer link, so such a link is omitted. */
 const linkMax = 255;
 
 /** A status on GitLab is a job in a pipeline of the commit. */
@@ -36,7 +36,7 @@ export function createGitLabStatuses(project: GitLabProject): HostStatuses {
           name,
           description,
           ...(link !== "" && { target_url: link }),
-          // Without its ref and pipeline, the write could land in a newer pipeline and leave the job open for ever.
+          // Without its ref and pipeline, the write could go to a newer pipeline and leave the job open forever.
           ref: job?.ref ?? getGitLabRef(project, gitRepo).ref,
           ...(job?.pipeline_id && { pipeline_id: job.pipeline_id }),
         };

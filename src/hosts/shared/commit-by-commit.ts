@@ -7,7 +7,7 @@ import { type MergedRequest, assignPullRequests } from "./merged-request.ts";
 
 export type HostCommit = CommitNode & Pick<FoundCommit, "message" | "author" | "login"> & { readonly committedMs: number };
 
-/** A host that names the pull requests of one commit at a time, and can list those that were changed last. */
+/** The API of a host that returns the pull requests of one commit at a time, and can list recently updated pull requests. */
 export interface CommitApi {
   /** The commits of base..head, newest first. */
   list(base: string, head: string): AsyncIterable<HostCommit>;
@@ -15,11 +15,11 @@ export interface CommitApi {
   /** The commits of a merged pull request's branch, newest first. */
   listBranchCommits(number: number): AsyncIterable<HostCommit>;
   findPullRequests(commit: HostCommit, own: BranchCommitsLoader): Promise<readonly MergedRequest[]>;
-  /** True if `findPullRequests` gives only one of the pull requests that ended with a commit. */
+  /** True if `findPullRequests` returns only one of the pull requests that end with a commit. */
   readonly hidesPromotions: boolean;
-  /** The closed pull requests, the one that was changed last first. `request` is null if it was not merged. */
+  /** The closed pull requests, most recently updated first. `request` is null if it was not merged. */
   listRecent(): AsyncIterable<RecentPullRequest>;
-  /** The items of one page of `recent`. */
+  /** The number of items in one page of `listRecent`. */
   readonly pageSize: number;
   /** Only for a host whose rebase rewrites the branch itself: the pull requests that were merged into `branch`, newest first. */
   listMergedInto?(branch: string): AsyncIterable<MergedRequest>;
@@ -30,24 +30,24 @@ export interface CommitApi {
 export interface RecentPullRequest {
   readonly request: MergedRequest | null;
   readonly updatedMs: number;
-  /** True if it may have ended with another commit than it says. */
+  /** True if its last commit may differ from the one that the host reports. */
   readonly isUncertain: boolean;
 }
 
-/** Oldest first; only the newest `branchCommitsMax`. */
+/** Loads the commits of a pull request's branch, oldest first; only the newest `branchCommitsMax`. */
 export type BranchCommitsLoader = (request: MergedRequest) => Promise<readonly ListedCommit[]>;
 
 export const branchCommitsMax = 200;
-/** Up to this many commits are asked for one by one. A page of pull requests is worth as many requests. */
+/** Up to this many commits are looked up one by one. A page of pull requests costs about as much as that many requests. */
 const singleLookupsMax = 10;
 /** Each pull request of a rebased stack costs two requests. */
 const stackedMax = 5;
-/** A commit is made before it is merged, but the clock of its author can be wrong. */
+/** A commit is created before it is merged, but its author's clock can be wrong. */
 const clockSkewMs = 86_400_000;
 
 export const noCache: QueryCache = (_key, load) => load();
 
-/** `range` and `describe` for a host with a REST API. One instance serves one question. */
+/** `range` and `describe` for a host with a REST API. Use one instance per query. */
 export function createCommitReader(host: CommitApi, cached: QueryCache): Pick<HostGit, "range" | "describe"> {
   const listed = new Map<string, HostCommit>();
   const branchShas = new Set<string>();
@@ -98,14 +98,17 @@ interface LookupContext {
   readonly isClosed: boolean;
 }
 
-/** A long range is matched with the list of pull requests. Its commits are asked for only if that list leaves a doubt. */
+/**
+ * A long range is matched against the list of pull requests. Its commits are looked up one by one only if that list is
+ * inconclusive.
+ */
 async function findRequestsByCommit(
   commits: readonly HostCommit[],
   context: LookupContext,
 ): Promise<Map<string, MergedRequest[]>> {
   const { host, own, newest, branch } = context;
   const isLong = commits.length > singleLookupsMax;
-  // A promotion can still add to a commit's pull requests, but not once the commit is on the branch that is asked about.
+  // A promotion can still add to a commit's pull requests, but not once the commit is on the queried branch.
   const cached = isLong || context.isClosed ? context.cached : noCache;
   const { recent, isComplete } = isLong
     ? await loadRecentCached(commits, context)
@@ -132,7 +135,7 @@ async function findRequestsByCommit(
   return requests;
 }
 
-/** A list that was remembered lacks the pull requests that the host has named since. Those are on its first page. */
+/** A cached list does not have the pull requests that were updated since. Those are on the first page of the current list. */
 async function loadRecentCached(
   commits: readonly HostCommit[],
   { host, cached, newest, branch }: LookupContext,
@@ -163,8 +166,8 @@ async function loadRecent(
 }
 
 /**
- * Adds each pull request to the other commits of its rebase or fast-forward, because a host may name it only for the last. Returns the commits of
- * the pull requests' branches, by number, as far as they were needed.
+ * Adds each pull request to the other commits of its rebase or fast-forward, because a host may return it only for the last.
+ * Returns the commits of the pull requests' branches, by number, if they had to be loaded.
  */
 async function addRebasedCommits(
   requests: Map<string, MergedRequest[]>,
@@ -188,8 +191,8 @@ async function addRebasedCommits(
 }
 
 /**
- * Adds the pull requests that were merged into a branch which was then rebased. The host knows only their former commits, so the
- * copies are found by their subjects.
+ * Adds the pull requests that were merged into a branch which was then rebased. The host lists only their commits from before the
+ * rebase, so the copies are found by their subjects.
  */
 async function addRebasedStacks(
   requests: Map<string, MergedRequest[]>,
@@ -213,7 +216,7 @@ async function addRebasedStacks(
   }
 }
 
-/** The commits before `last` that a rebase or a fast-forward made of `own`. None after a squash. */
+/** The commits before `last` that a rebase or a fast-forward created from `own`. None after a squash. */
 function findRebasedCommits(
   own: readonly ListedCommit[],
   last: HostCommit,

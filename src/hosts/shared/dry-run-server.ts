@@ -1,9 +1,9 @@
 import type { Fetch } from "../../http/guarded-fetch.ts";
 import type { RestAdapter } from "./rest-host.ts";
 
-/** A server that takes every write and invents its id. It keeps what one replay writes. */
+/** A fake server that accepts every write and generates its id. It stores what one replay writes. */
 export class DryRunServer {
-  /** An entry's id is its place in the list, from 1. */
+  /** An entry's id is its index in the list, plus 1. */
   readonly #entries: { readonly path: string; readonly fields: Record<string, unknown> }[] = [];
 
   createFetch(adapter: RestAdapter): Fetch {

@@ -26,13 +26,13 @@ function parseFileSection(section: string): FileDiff {
   const header = (name: string) => headers.find((it) => it.startsWith(name))?.slice(name.length);
   const [movedFrom, movedTo, copiedTo] = [header("rename from "), header("rename to "), header("copy to ")];
   const to = movedTo ?? copiedTo;
-  // The names may have spaces. Unless the file was moved they are equally long, "a/PATH b/PATH", so the middle parts them.
+  // The names may contain spaces. Unless the file was moved they have equal length, "a/PATH b/PATH", so split in the middle.
   const path = to === undefined ? unquotePath(names.slice((names.length + 1) / 2)).slice("b/".length) : unquotePath(to);
   const isBinary = (header("Binary files ") ?? header("GIT binary patch")) !== undefined;
   return {
     path,
     oldPath: movedFrom === undefined ? path : unquotePath(movedFrom),
-    // The hunks of a copy are against another file, so they lack most of what was added.
+    // The hunks of a copy are relative to another file, so they omit most of the added lines.
     patch: isBinary || copiedTo !== undefined ? null : extractHunks(section),
   };
 }

@@ -6,8 +6,8 @@ export interface ListedStatus {
 }
 
 /**
- * The reads of a host that can only list all statuses of a commit. `normalize` makes equal the contexts that the host takes for
- * one.
+ * The read methods for a host that can only list all statuses of a commit. `normalize` maps contexts that the host treats as
+ * equal to the same key.
  */
 export function createStatusReaders(
   listStatuses: (sha: string) => AsyncIterable<ListedStatus>,

@@ -13,9 +13,9 @@ export interface MergedRequest {
 type Candidate = Omit<FoundCommit, "pullRequest"> & { readonly requests: readonly MergedRequest[] };
 
 /**
- * Chooses each commit's pull request from `requests`, which are all that contain it (stacks, release branches, promotions). One
- * counts if it ended with one of the commits, or if its target is the branch that Fleet follows. The first one merged wins. A later
- * one that ended with the very commit is a promotion, if it was on the way to that branch.
+ * Chooses each commit's pull request from `requests`, which are all that contain it (stacks, release branches, promotions). A
+ * pull request qualifies if it ends with one of the commits, or if its target is the branch that Fleet follows. The first one
+ * merged wins. A later one that ends with this same commit is a promotion, if its target leads to that branch.
  */
 export function assignPullRequests(given: readonly Candidate[], branch: string): readonly FoundCommit[] {
   const commits = assignMergedCommits(given);
@@ -30,7 +30,7 @@ export function assignPullRequests(given: readonly Candidate[], branch: string):
       .filter((it) => !isForwardedElsewhere(it, branch))
       .sort((one, other) => one.mergedMs - other.mergedMs || one.pullRequest.number - other.pullRequest.number);
     if (first === undefined) return { ...commit, pullRequest: null };
-    // A promotion is the first to have a commit that was pushed without a pull request.
+    // If a commit was pushed without a pull request, the first pull request that contains it is a promotion.
     const isPromotion = targets.has(first.source) && first.pullRequest.headSha === commit.sha;
     const promotions = (isPromotion ? [first, ...later] : later)
       .filter((it) => it.pullRequest.mergeCommit === commit.sha && (branch === "" || upstreamBranches.has(it.target)))
@@ -40,19 +40,22 @@ export function assignPullRequests(given: readonly Candidate[], branch: string):
   });
 }
 
-/** A host names only some pull requests for one commit, so those that it names for the other commits are searched too. */
+/** A host returns only some pull requests for one commit, so those of the other commits are searched too. */
 function findStackLayers({ sha, parents }: CommitNode, all: readonly MergedRequest[]): Pick<FoundCommit, "layers"> {
   const endingHere = parents.length < 2 ? [] : all.filter(({ pullRequest: it }) => it.mergeCommit === sha && it.headSha !== sha);
   const layers = new Map(endingHere.map(({ pullRequest, target }) => [pullRequest.number, { pullRequest, target }]));
   return layers.size > 1 ? { layers: [...layers.values()] } : {};
 }
 
-/** True for a fast-forward from `branch` to another. `branch` has its last commit, but not because of it. */
+/**
+ * True for a fast-forward from `branch` to another branch. `branch` contains its last commit, but did not get it from this pull
+ * request.
+ */
 function isForwardedElsewhere({ source, target, pullRequest }: MergedRequest, branch: string): boolean {
   return branch !== "" && source === branch && target !== branch && pullRequest.headSha === pullRequest.mergeCommit;
 }
 
-/** A host may name a pull request only for its merge commit. The commits that this merged belong to it too. */
+/** A host may return a pull request only for its merge commit. The merged commits belong to it too. */
 function assignMergedCommits(given: readonly Candidate[]): readonly Candidate[] {
   const commits = new Map(given.map((it) => [it.sha, { ...it, requests: [...it.requests] }]));
   for (const merge of given) {
@@ -63,7 +66,7 @@ function assignMergedCommits(given: readonly Candidate[]): readonly Candidate[] 
   return [...commits.values()];
 }
 
-/** The commits that a merge commit brought, newest first. `commits` must have no gaps, like a range. */
+/** The commits that a merge commit merged, newest first. `commits` must have no gaps, like a range. */
 function listMergedCommits({ parents }: CommitNode, commits: ReadonlyMap<string, CommitNode>): readonly string[] {
   const findReachable = (shas: readonly string[]) => {
     const reached = new Set(shas);

@@ -1,4 +1,4 @@
-/** GitHub is not reached for this repository: the App is not installed there, or there is neither App nor token. */
+/** This repository cannot be accessed on GitHub: the App is not installed there, or there is neither an App nor a token. */
 export class NotInstalledError extends Error {
   readonly code = "NotInstalled";
 }

@@ -1,6 +1,6 @@
 import type { Fetch } from "../../http/guarded-fetch.ts";
 
-/** A write to a git host, and the status of its answer; null if none came. */
+/** A write to a git host. `status` is null if there was no response. */
 export interface HostWrite {
   readonly method: string;
   readonly url: string;

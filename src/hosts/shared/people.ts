@@ -1,6 +1,8 @@
 import type { PullRequest } from "../../core/git/relation.ts";
 
-/** Gitea does not say which accounts are bots, and GitLab's tokens and many bots on GitHub are plain users. Their names show it. */
+/**
+ * Gitea does not flag bot accounts, and GitLab's tokens and many bots on GitHub are plain users. So bots are detected by name.
+ */
 const botName =
   /(?:^|[-_.[])(?:ro)?bot(?:$|[-_.\]\d])|^(?:renovate|dependabot|updatecli|fluxcd|service_account_|(?:gitea|forgejo|github)-actions$)/i;
 
@@ -9,7 +11,7 @@ interface Account {
   readonly isApp?: boolean;
 }
 
-/** Who opened a pull request, and who answers for it if that was a bot. */
+/** The author of a pull request and, if that is a bot, the person who merged it. */
 export function getAuthorFields(author: Account, merger: Account): Pick<PullRequest, "author" | "isByApp" | "mergedBy"> {
   const isBot = ({ login = "", isApp = false }: Account) => isApp || botName.test(login);
   return {

@@ -9,7 +9,9 @@ import { KubernetesError } from "../../kubernetes/kubernetes-error.ts";
 import { NotInstalledError } from "./not-installed-error.ts";
 import type { HostFailure } from "../../ports/git-host.ts";
 
-/** The failure if credentials, egress or an unknown CA kept a request from leaving; null for any other error. */
+/**
+ * The failure if credentials, the egress policy or an unknown CA prevented a request from being sent; null for any other error.
+ */
 export function classifyUnsentError(
   error: unknown,
   { title, trustRemedy }: { title: string; trustRemedy: string },
@@ -47,7 +49,7 @@ const untrustedCaCodes = new Set([
   "UNABLE_TO_GET_ISSUER_CERT_LOCALLY",
 ]);
 
-/** Errors of a connection that was never made, or whose certificate was refused: nothing was sent. */
+/** Errors of a connection that was never established, or whose certificate was rejected. Nothing was sent. */
 const connectErrorCodes = new Set([
   "ECONNREFUSED",
   "ENOTFOUND",

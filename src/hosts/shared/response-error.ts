@@ -1,12 +1,12 @@
 /**
- * What an answer means, if its status does not tell:
- * - unknownCommit: the repository lacks the commit.
- * - passing: nothing was written, and a retry may work.
- * - foreign: it is not an answer of this kind of host.
+ * The meaning of a response, if its status is not enough:
+ * - unknownCommit: the commit is not in the repository.
+ * - passing: a transient error. Nothing was written, and a retry may work.
+ * - foreign: the response is not from this kind of host.
  */
 type Meaning = "unknownCommit" | "passing" | "foreign";
 
-/** An answer that is not the one that was asked for. `message` is the host's own text, as one short line. */
+/** An error response or an unexpected response. `message` is the host's own text, as one short line. */
 export class HostResponseError extends Error {
   override readonly name = "HostResponseError";
   readonly status: number;

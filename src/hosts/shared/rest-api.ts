@@ -9,7 +9,7 @@ import { formatHostError } from "./request-errors.ts";
 export type RestQuery = Readonly<Record<string, string>>;
 
 export interface Paging {
-  /** The parameter for the largest page. */
+  /** The query parameter that selects the largest page size. */
   readonly size: RestQuery;
   /** `onPage` counts the items of this page, `seen` those of all pages so far. */
   hasNext(headers: Headers, counts: { readonly onPage: number; readonly seen: number }): boolean;
@@ -26,7 +26,10 @@ interface Connection {
 
 const pagesMax = 100;
 
-/** A JSON API with a token. Answers are checked, so that another kind of server is noticed. Rejects with `HostResponseError`. */
+/**
+ * A client for a JSON API with a token. Responses are validated, to detect another kind of server. Rejects with
+ * `HostResponseError`.
+ */
 export class RestApi {
   readonly #connection: Connection;
 
@@ -38,7 +41,7 @@ export class RestApi {
     return await this.#read(await this.#get(path, query), schema);
   }
 
-  /** Like `get`, for an answer that is plain text. It comes uncompressed, so that the limit on an answer's size bounds the text. */
+  /** Like `get`, for a plain text response. It is requested uncompressed, so that the response size limit bounds the text. */
   async getText(path: string, isExpected: (text: string) => boolean): Promise<string> {
     const response = await this.#get(path, {}, { accept: "text/plain", "accept-encoding": "identity" });
     if (!response.ok) await this.#json(response);
@@ -47,7 +50,7 @@ export class RestApi {
     return text;
   }
 
-  /** Like `get`, for an answer that may be a minute old. */
+  /** Like `get`, but the response may be up to a minute old. */
   async getCached<Body>(path: string, schema: z.ZodType<Body>): Promise<Body> {
     const { cache, apiUrl, token } = this.#connection;
     return await cache.getOrLoad(hash("sha256", `${token} ${apiUrl}${path}`), () => this.get(path, schema));
@@ -132,7 +135,7 @@ export class RestApi {
     const { message, error_description, error } = body as Readonly<Record<string, unknown>>;
     const detail = message ?? error_description ?? error ?? "";
     const text = typeof detail === "string" ? detail : JSON.stringify(detail);
-    // Gitea repeats a wrong token in its answer.
+    // Gitea echoes an invalid token in its response.
     throw new HostResponseError(response, formatHostError(text.replaceAll(this.#connection.token, "***")) || "no reason given");
   }
 }

@@ -4,7 +4,7 @@ import { evictOldest } from "../../core/git/evict-oldest.ts";
 const ttlMs = 60_000;
 const entriesMax = 10_000;
 
-/** What the requests of all messages share: answers that rarely change, and turns for writes that must not overlap. */
+/** State shared by the requests of all messages: responses that rarely change, and locks for writes that must not overlap. */
 export class RestCache {
   readonly locks = new KeyedQueue();
   readonly #entries = new Map<string, { readonly response: unknown; readonly untilMs: number }>();

@@ -15,17 +15,19 @@ import { listErrorCauses, formatHostError, isNeverSent, classifyUnsentError } fr
 import { getRepositoryPath } from "../../core/destination/pages.ts";
 import { describeNotOnServer } from "../../core/destination/no-account.ts";
 
-/** All that is particular to a host with a JSON API and a token. */
+/** Everything that is specific to one host with a JSON API and a token. */
 export interface RestAdapter {
   readonly name: HostName;
   readonly paging: Paging;
-  /** How long a write without an answer can still take effect. */
+  /** How long a write without a response can still take effect. */
   readonly settleMs: number;
-  /** The remedy for a 403. */
+  /** The advice to show for a 403. */
   readonly permissionsRemedy: string;
   /** `path`: "acme/shop". */
   open(api: RestApi, path: string): Promise<HostedRepository>;
-  /** The answer to a GET in commands that send nothing. `posted` has the bodies that were posted to a path, newest first. */
+  /**
+   * The response to a GET in commands that send nothing. `posted` returns the bodies that were posted to a path, newest first.
+   */
   fakeResponse(url: URL, posted: (path: string) => readonly Readonly<Record<string, unknown>>[]): unknown;
 }
 
@@ -33,7 +35,7 @@ interface RestHostOptions {
   readonly urls: HostUrls;
   readonly cache: RestCache;
   readonly connect: (signal: AbortSignal) => Promise<{ readonly token: string; readonly fetch: Fetch }>;
-  /** Ends requests that take too long. Real time by default. */
+  /** Used for request timeouts. Real time by default. */
   readonly clock?: Clock | undefined;
 }
 
@@ -91,9 +93,9 @@ function classifyResponse(
   const serverHint = `that ${urls.webUrl} is a ${title} server`;
   if (meaning === "foreign") {
     const explanation = `The server returned ${status}: ${message}. Check ${serverHint}, and that no login page or proxy is in front of its API`;
-    // An ingress can answer 404 while the server restarts.
+    // An ingress can return 404 while the server restarts.
     if (status === 404) return { kind: "lost", mayHaveArrived: false, settledMs: now, reason: explanation };
-    // 421 is "Misdirected Request". The server's own status says nothing about a repository.
+    // 421 is "Misdirected Request". The server's own status must not be interpreted as a statement about the repository.
     return { kind: "refused", status: 421, reason: explanation };
   }
   if (status === 423 || (status === 403 && /\blocked\b/i.test(message)))

@@ -8,7 +8,7 @@ const url = "https://git.invalid/";
 test.each<[string, Fetch]>([
   ["an answer", () => new Promise(() => {})],
   ["a body", async () => new Response(new ReadableStream())],
-])("%s that never comes ends in time, though the signal is ignored", async (_, deaf) => {
+])("%s that never arrives times out, even if the signal is ignored", async (_, deaf) => {
   const clock = new VirtualClock(0);
   const fetch = vi.fn(deaf);
   const asking = withFetchTimeout(fetch, { clock, afterMs: 10_000 })(url);
@@ -19,14 +19,14 @@ test.each<[string, Fetch]>([
   expect(fetch.mock.calls[0]?.[1]?.signal?.aborted).toBe(true);
 });
 
-test("nothing is sent for a caller that has given up", async () => {
+test("nothing is sent if the caller has aborted", async () => {
   const fetch = vi.fn<Fetch>();
   const timed = withFetchTimeout(fetch, { clock: new VirtualClock(0), afterMs: 10_000 });
   await expect(timed(url, { signal: AbortSignal.abort() })).rejects.toThrow("aborted");
   expect(fetch).not.toHaveBeenCalled();
 });
 
-test("a body that breaks off fails a read, while a write keeps its status", async () => {
+test("a truncated body fails a read, while a write keeps its status", async () => {
   const clock = new VirtualClock(0);
   const broken = async () => new Response(new ReadableStream({ start: (it) => it.error(new Error("terminated")) }));
   const timed = withFetchTimeout(broken, { clock, afterMs: 10_000 });

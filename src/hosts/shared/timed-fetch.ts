@@ -25,8 +25,8 @@ export function withFetchTimeout(fetch: Fetch, { clock, afterMs }: { clock: Cloc
 }
 
 /**
- * Rejects if the result of a read breaks off, which Octokit would take for an empty result. Of a write or a refusal the status
- * counts, so only a caller that reads such a body gets the error.
+ * Rejects if the body of a successful read is truncated, which Octokit would treat as an empty result. For a write or an error
+ * response the status is what matters, so only a caller that reads such a body gets the error.
  */
 async function bufferBody(response: Response, { isRead }: { isRead: boolean }): Promise<Response> {
   if (response.body === null) return response;

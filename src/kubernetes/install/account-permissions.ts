@@ -9,8 +9,8 @@ export interface ServiceAccountName {
 }
 
 /**
- * Finds out what a ServiceAccount may do, from the roles that are bound to it. The API server could answer that too, but only to
- * a request with the verb `create`. A cluster that grants rights in another way than RBAC is not understood.
+ * Determines a ServiceAccount's permissions from the roles that are bound to it. An access review would do that too, but needs
+ * the verb `create`. Authorization modes other than RBAC are not supported.
  */
 export class AccountPermissions {
   readonly #reader: UserReader;
@@ -23,10 +23,10 @@ export class AccountPermissions {
     this.#account = account;
   }
 
-  /** forbidden: the user may not read the roles that could allow it. */
+  /** Returns `forbidden` if the user may not read the roles that could allow it. */
   async allows(permission: Permission): Promise<OrForbidden<boolean>> {
     let hasUnreadRoles = false;
-    // A cluster with Rancher has very many ClusterRoleBindings, so they are read only if the namespace has no answer.
+    // A cluster with Rancher has very many ClusterRoleBindings, so they are read only if no RoleBinding grants the permission.
     for (const namespace of new Set([permission.namespace, ""])) {
       const rules = await this.#getRules(namespace);
       if (rules === forbidden) hasUnreadRoles = true;

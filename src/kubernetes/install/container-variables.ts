@@ -9,7 +9,7 @@ export interface ContainerEnv {
   readonly isComplete: boolean;
 }
 
-/** The variables that a container would get if it started now. Those that come from the Pod's own fields are left out. */
+/** The environment that a container would get if it started now. Variables that come from the Pod's own fields are omitted. */
 export async function readContainerEnv(reader: UserReader, container: RawObject, namespace: string): Promise<ContainerEnv> {
   const env: Record<string, string> = {};
   let isComplete = true;

@@ -7,7 +7,7 @@ import { AccountPermissions } from "./account-permissions.ts";
 import { readContainerEnv } from "./container-variables.ts";
 import { type OrForbidden, type UserReader, forbidden } from "./user-reader.ts";
 
-/** The chart and the plain manifests give this label to each of their objects. */
+/** The chart and the plain manifests put this label on each of their objects. */
 export const installSelector = "app.kubernetes.io/name=signalman";
 
 /** The Deployment of one shard. */
@@ -27,9 +27,9 @@ export interface Install {
   readonly namespace: string;
   /** "" if Helm does not manage it. */
   readonly release: string;
-  /** True if Fleet deploys it, and would undo a change by hand. */
+  /** True if Fleet deploys it, and would undo a manual change. */
   readonly isFromGit: boolean;
-  /** True if the release is of another chart, which includes Signalman's. */
+  /** True if the release belongs to another chart, which includes Signalman's. */
   readonly isSubchart: boolean;
   /** True if Helm has used server-side apply on it, which Helm 3 cannot. */
   readonly isByHelm4: boolean;
@@ -41,7 +41,7 @@ export interface Install {
   readonly permissions: AccountPermissions;
 }
 
-/** One for each namespace in which a Deployment runs `signalman run`. `namespace` is "" for all. */
+/** Returns one install for each namespace in which a Deployment runs `signalman run`. `namespace` is "" for all. */
 export async function readInstalls(reader: UserReader, namespace: string): Promise<OrForbidden<readonly Install[]>> {
   const filter = (it: RawObject) => getArgs(getMainContainer(it))[0] === "run";
   const listed = await reader.list(resources.deployments, { namespace, labelSelector: installSelector, filter });

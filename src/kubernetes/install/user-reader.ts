@@ -4,18 +4,20 @@ import { hasStatus } from "../kubernetes-error.ts";
 import { listEach } from "../list-each.ts";
 import { type KubernetesAddress, type KubernetesResource, toResourcePath } from "../resource-path.ts";
 
-/** The answer if the user may not read something. It is never the same as "there is none". */
+/** The result if the user may not read something. It must not be confused with "not found". */
 export const forbidden = "forbidden";
 export type OrForbidden<Value> = Value | typeof forbidden;
 
 interface ListFilter {
   readonly namespace?: string;
   readonly labelSelector?: string;
-  /** Only the objects that pass are kept. */
+  /** Only the objects for which this returns true are kept. */
   readonly filter?: (object: RawObject) => boolean;
 }
 
-/** Reads with a user's own rights, and only by GET. A refusal is an answer. Any other failure throws KubernetesError. */
+/**
+ * Reads with the user's own permissions, and only by GET. A 403 returns `forbidden`. Any other failure throws KubernetesError.
+ */
 export class UserReader {
   readonly client: KubernetesClient;
   readonly signal: AbortSignal;

@@ -4,7 +4,10 @@ import { gunzipSync } from "node:zlib";
 import { parseDocument } from "yaml";
 import { type RawObject, toObject } from "../../core/fleet/raw-value.ts";
 
-/** What is unpacked, and what is parsed as YAML, of one Bundle. Parsing takes about a millisecond for 2 kB, and blocks the process. */
+/**
+ * The limits on how much of one Bundle is unpacked, and parsed as YAML. Parsing takes about a millisecond for 2 kB, and blocks
+ * the process.
+ */
 const unpackedBytesMax = 4_194_304;
 const parsedLengthMax = 200_000;
 
@@ -49,7 +52,7 @@ export class BundleFiles {
     return text;
   }
 
-  /** A hash of the file as the Bundle has it. Nothing is unpacked. */
+  /** A hash of the file as it is stored in the Bundle. Nothing is unpacked. */
   getHash(name: string): string {
     const { content } = this.#resources.get(name) ?? {};
     return hash("sha256", typeof content === "string" ? content : "", "base64url");
@@ -89,7 +92,7 @@ export class BundleFiles {
   }
 }
 
-/** A path as a Bundle names its files. */
+/** Joins the parts to a normalized path, in the form of a Bundle's file names. Parts that are not strings are ignored. */
 export function joinPath(...parts: readonly unknown[]): string {
   return posix.join(".", ...parts.map((it) => (typeof it === "string" ? it : "")), ".");
 }

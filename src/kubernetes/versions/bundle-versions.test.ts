@@ -201,7 +201,7 @@ test.each<[string, Files, string | undefined]>([
   ["an image from a helper", { "templates/_b.tpl": 'image: {{ include "image" . }}' }, undefined],
   ["a subchart", { "charts/redis.tgz": "" }, undefined],
   ["kustomize", { "kustomization.yaml": {} }, undefined],
-])("the image that a tag in values is for, beside %s", (_name, files, name) => {
+])("the image that a tag in the values applies to, next to %s", (_name, files, name) => {
   const spec = specOf({ ...emptyChart, "templates/a.yaml": "image: acme/web:{{ .Values.tag }}", ...files }, { valuesHash: "a" });
   expect(readBundleContent({ spec }).taggedImage?.name).toBe(name);
 });

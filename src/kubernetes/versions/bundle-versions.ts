@@ -47,7 +47,7 @@ export class BundleContentCache {
   }
 }
 
-/** What a Bundle's files show for certain. Never throws. */
+/** The information that can be read with certainty from a Bundle's files. Never throws. */
 export function readBundleContent(bundle: RawObject): BundleContent {
   const spec = toObject(bundle["spec"]);
   const { resources } = spec;
@@ -70,7 +70,7 @@ function validateTaggedImage({ name: rawName, isDefault }: RawObject): Pick<Bund
   return name === "" ? {} : { taggedImage: { name, ...(isDefault === true && { isDefault }) } };
 }
 
-/** A recording has what the files showed in place of them. */
+/** A recording stores the extracted information instead of the files. */
 function readRecordedVariants({ versions, digests, taggedImage, isConfiguration, below, ownFiles, jobImages }: RawObject) {
   return {
     below: toArray(below).slice(0, subfoldersMax).map(toName),
@@ -98,7 +98,7 @@ function readRecordedVersions(list: unknown): readonly Version[] {
 function readVariants(spec: RawObject, resources: readonly unknown[], name: string) {
   const [files, targets] = [new BundleFiles(resources), toArray(spec["targets"])];
   const dedupe = (all: readonly RawObject[]) => [...new Map(all.map((it) => [computeVariant(it), it]))].slice(0, variantsMax);
-  // Most targets are alike, and merging each would cost the length of the Bundle's options again.
+  // Most targets are equal, and merging each one would process the Bundle's options again.
   const variants = dedupe(dedupe([{}, ...targets.map(toObject)]).map(([, target]) => mergeTargetOptions(spec, target)));
   const isOverridden = hasHelmValues(spec);
   const readers = variants.map(([key, { helm, kustomize, yaml }]): Variant => ({
@@ -118,7 +118,7 @@ function readVariants(spec: RawObject, resources: readonly unknown[], name: stri
     below: name === "" ? [] : listSubfolders(files).map((it) => computeBundleName(name, it)),
     taggedImage: isAllRead && readGitValuesScope(spec) && emptyOnError(() => [findSharedTaggedImage(readers, files)])[0],
     isConfiguration: isAllRead && emptyOnError(() => [isOnlyConfiguration(files)])[0],
-    // The versions may have used up what one reading of the files may cost.
+    // Use a new BundleFiles, because reading the versions may have exhausted the work budget.
     digests: emptyOnError(() => computeVariantDigests(readers, new BundleFiles(resources))),
   };
 }
@@ -129,7 +129,7 @@ function findJobOnlyImages(containers: readonly Container[]): readonly string[] 
   return [...new Set(jobOnly.flat().flatMap((it) => toImageVersion(it.image)?.name ?? []))];
 }
 
-/** The value of `BundleRecord.ownFiles`. A downloaded chart is left out, because it may be for other clusters. */
+/** The value of `BundleRecord.ownFiles`. A downloaded chart is excluded, because it may be for other clusters. */
 function hashOwnFiles(files: BundleFiles): string | undefined {
   const { names } = files;
   const mayDeploy = (name: string) =>
@@ -140,7 +140,7 @@ function hashOwnFiles(files: BundleFiles): string | undefined {
   return hash("sha256", own.map((it) => `${it} ${files.getHash(it)}`).join("\n"), "base64url").slice(0, 12);
 }
 
-/** The folder of a file, as far as that can be another Bundle. A chart's templates, and what Fleet has downloaded, are none. */
+/** The part of a file's folder that could be another Bundle. This excludes a chart's templates and Fleet's downloads. */
 function getSubfolder(file: string): string {
   return posix.dirname(file).replace(/(?:^|\/)(?:\.|templates(?:\/|$)).*/, "");
 }
@@ -162,7 +162,7 @@ function findSharedTaggedImage(variants: readonly Variant[], files: BundleFiles)
   return others.every((it) => isSameValue(it, first)) ? first : undefined;
 }
 
-/** As Fleet merges a target's options into the Bundle's. */
+/** Merges a target's options into the Bundle's, as Fleet does. */
 function mergeTargetOptions(base: RawObject, target: RawObject): RawObject {
   const field = (group: string, name: string) => toObject(target[group])[name] || toObject(base[group])[name];
   return {
@@ -191,7 +191,7 @@ function readVariantVersions(
     ...[...inFolder, ...objects].flatMap(toChartVersion),
     ...found.flatMap((it) => (it.isChart !== true && it.image.name !== "" && toImageVersion(it.image)) || []),
   ]);
-  // Beside a chart of unknown version, a helper's number would pass for the app's.
+  // If a chart's version is unknown, the version of a helper image would be mistaken for the app's.
   const areChartsKnown = [...inFolder, ...objects].every((it) => it.version !== "");
   return { versions: areChartsKnown ? versions : filterByAppName(source.name, versions), containers: found };
 }
@@ -204,7 +204,10 @@ function emptyOnError<Found>(read: () => readonly Found[]): readonly Found[] {
   }
 }
 
-/** A chart that Fleet has downloaded lies below a hash of its address. null if the Bundle has no chart for these options. */
+/**
+ * A chart that Fleet has downloaded is in a folder named after a hash of its address. null if the Bundle has no chart for these
+ * options.
+ */
 function findChartFolder(helm: RawObject, files: BundleFiles): string | null {
   const [chart, repo, version] = ["chart", "repo", "version"].map((it) => (typeof helm[it] === "string" ? helm[it] : ""));
   const prefix = `.chart/${hash("sha256", `${chart}:${repo}:${version}`, "hex")}/`;
@@ -216,6 +219,6 @@ function findChartFolder(helm: RawObject, files: BundleFiles): string | null {
 
 function toChartVersion({ name, version }: { readonly name: unknown; readonly version: unknown }): readonly Version[] {
   if (typeof version !== "string" || !isValidTag(version)) return [];
-  // V8 keeps a whole file in memory for as long as a slice of it lives, so the texts are copied.
+  // V8 keeps a whole file in memory for as long as a slice of it is referenced, so the strings are copied.
   return [structuredClone({ kind: "chart", name: typeof name === "string" && isValidTag(name) ? name : "", version } as const)];
 }

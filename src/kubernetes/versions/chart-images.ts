@@ -3,17 +3,17 @@ import { type TaggedImage, parseImageReference } from "../../core/fleet/version.
 import { type BundleFiles, joinPath } from "./bundle-files.ts";
 import type { Container } from "./containers.ts";
 
-/*
- * Helm's templates are not rendered. Only the plain forms of an `image:` line are read, such as
- * `{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}`, and only under conditions that plainly hold.
+/**
+ * Helm's templates are not rendered. Only the simple forms of an `image:` line are read, such as `{{ .Values.image.repository
+ * }}:{{ .Values.image.tag | default .Chart.AppVersion }}`, and only under conditions that are certainly true.
  */
 
-/** The value of a term in a template; undefined if it is not certain. */
+/** Returns the value of a term in a template; undefined if it is not certain. */
 type TermReader = (term: string) => unknown;
 
 const actionOrImage = /\{\{-?\s*(if|range|with|define|block|else|end)\b([^{}]*)\}\}|^[ -]*image: +(\S.{0,299})$/gm;
 
-/** The images of a chart's own templates. With `isOverridden`, other values than the chart's may be in use, so none is read. */
+/** The images of a chart's own templates. With `isOverridden`, the chart's values may be overridden, so no value is read. */
 export function readChartImages(
   folder: string,
   { files, isOverridden }: { files: BundleFiles; isOverridden: boolean },
@@ -25,7 +25,10 @@ export function readChartImages(
     .map((image) => ({ workload: "", name: "", image: parseImageReference(image) }));
 }
 
-/** The only image of a chart whose tag values can set. Every `image:` line counts here, under whatever condition it stands. */
+/**
+ * The image whose tag can be set in the values, if the chart has exactly one. Every `image:` line counts here, regardless of its
+ * condition.
+ */
 export function findTaggedImage(folder: string, files: BundleFiles): TaggedImage | undefined {
   if (hasSubcharts(folder, files)) return undefined;
   const [certain, byDefault] = [
@@ -80,7 +83,7 @@ function findImages(template: string, read: TermReader, files: BundleFiles): rea
   if (!template.includes("ontainers:")) return [];
   const [first = "", ...commented] = template.split(/\{\{-? ?\/\*/);
   const text = first + commented.map((it) => it.slice(it.indexOf("*/") + 2)).join("");
-  /** For each open block, whether it and all around it are certain to be rendered. */
+  /** For each open block, whether it and all enclosing blocks are certain to be rendered. */
   const blocks: boolean[] = [];
   const images: string[] = [];
   for (const document of files.splitDocuments(text)) {
@@ -120,7 +123,7 @@ function evaluatePipeline(pipeline: string, read: TermReader): string | null {
     else if (index === 0 && terms.length === 0) value = read(name);
     else return null;
   }
-  // Helm prints a number from a million on with an exponent.
+  // Helm prints numbers of a million or more with an exponent.
   if (typeof value === "number") return value > 0 && value < 1e6 ? String(value) : null;
   return typeof value === "string" ? value : null;
 }

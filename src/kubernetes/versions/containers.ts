@@ -9,11 +9,11 @@ export interface Container {
   readonly workload: string;
   readonly name: string;
   readonly image: ImageParts;
-  /** Set for a HelmChart of K3s or RKE2, which passes the same overlays and patches. `image` then has its chart and version. */
+  /** Set for a HelmChart of K3s or RKE2, to which the same overlays and patches apply. `image` then has its chart and version. */
   readonly isChart?: true;
 }
 
-/** The containers of the manifests in a file. Only documents that may have some are parsed. */
+/** The containers of the manifests in a file. Only documents that may contain containers are parsed. */
 export function parseContainers(text: string, files: BundleFiles): readonly Container[] {
   const mayHaveContainers = (it: string) =>
     /ontainers"?:/.test(it) && it.includes("image") && !/^kind: CustomResourceDef/m.test(it);
@@ -36,7 +36,7 @@ function getContainers({ apiVersion, kind, metadata, spec }: RawObject): readonl
   const workload = `${toName(kind)}/${toName(toObject(metadata)["name"])}`;
   if (kind === "HelmChart" && toName(apiVersion).startsWith("helm.cattle.io/")) {
     const { chart, version = "" } = toObject(spec);
-    // A version that YAML reads as a number is a range to Helm.
+    // Helm treats a version that YAML parses as a number as a range.
     const image = { name: getShortImageName(toName(chart)), tag: typeof version === "string" ? version : "*", digest: "" };
     return [{ workload, name: "", image, isChart: true }];
   }
@@ -53,7 +53,7 @@ export function applyContainerPatch(containers: readonly Container[], patch: str
   );
   if (isOpaque) throw new Error("a patch may change any image");
   const workloads = new Set(containers.map((it) => it.workload));
-  // An overlay's patch is for the file of its name, and need not name that file's only workload.
+  // An overlay's patch applies to the file of the same name, and need not name the workload if that file has only one.
   const [only = ""] = workloads.size === 1 ? workloads : [];
   const changes = parseContainers(patch, files).map((it) => (it.workload.endsWith("/") ? { ...it, workload: only } : it));
   files.spend(containers.length * (1 + changes.length / 10));

@@ -10,13 +10,13 @@ export interface DeclaredChart {
   readonly version: string;
 }
 
-/** A chart in git that only wraps others keeps its first number for ever, so they stand in its place. It may throw. */
+/** An umbrella chart in git usually keeps its first version forever, so its dependencies are returned instead. May throw. */
 export function readDeclaredCharts(folder: string, files: BundleFiles): readonly DeclaredChart[] {
   const chart = files.readObject(joinPath(folder, "Chart.yaml"));
   // A version that YAML reads as a number has lost digits: 1.10 is 1.1.
   const own = { name: toName(chart["name"]), version: typeof chart["version"] === "string" ? chart["version"] : "" };
   if (folder.startsWith(".chart/")) return [own];
-  // A chart beside it in git has no better number than this one.
+  // The version of another local chart is no more meaningful than this chart's.
   const dependencies = [...getDependencies(chart), ...readDependencies(joinPath(folder, "requirements.yaml"), files)].filter(
     (it) => !toName(it["repository"]).startsWith("file:"),
   );
@@ -38,13 +38,13 @@ function readDependencies(name: string, files: BundleFiles): readonly RawObject[
   return files.has(name) ? getDependencies(files.readObject(name)) : [];
 }
 
-/** An `include` that is not indented prints whole objects, as with a library chart. A Job beside a dependency is no app. */
+/** An `include` that is not indented prints whole objects, as with a library chart. A Job next to a dependency is not an app. */
 function mayHaveWorkloads(folder: string, files: BundleFiles): boolean {
   const workload = /^kind: *["']?(?:Deployment|StatefulSet|DaemonSet|Rollout)\b|^\{\{-? *(?:include|template) (?!.*indent)/m;
   return listChartTemplates(folder, files).some((it) => /\.ya?ml$/.test(it) && workload.test(files.readText(it)));
 }
 
-/** For a range, the archive that Helm has downloaded says more than the lock file, which may be stale. */
+/** For a range, the archive that Helm has downloaded is more reliable than the lock file, which may be stale. */
 function resolveVersion({ name, version }: RawObject, folder: string, files: BundleFiles): string {
   if (isExactVersion(toName(version))) return toName(version);
   const prefix = `${joinPath(folder, "charts", name)}-`;

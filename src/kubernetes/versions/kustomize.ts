@@ -5,7 +5,10 @@ import { type Container, parseContainers, applyContainerPatch } from "./containe
 /** Also ends a cycle of folders. */
 const foldersMax = 100;
 
-/** The containers that kustomize makes of a folder and of those that a chart gives it. Throws if they are not certain. */
+/**
+ * The containers that kustomize builds from a folder, and from a chart's containers (`given`). Throws if the result is not
+ * certain.
+ */
 export function applyKustomization(folder: string, given: readonly Container[], files: BundleFiles): readonly Container[] {
   let foldersLeft = foldersMax;
   const build = (at: string, before: readonly Container[]): readonly Container[] => {
@@ -54,7 +57,7 @@ function readPatches(kustomization: RawObject, folder: string, files: BundleFile
   return patches.map(readPatchText);
 }
 
-/** One entry of `images`. A new tag alone removes the digest, and a digest alone the tag. */
+/** Applies one entry of `images`. A new tag alone removes the digest, and a digest alone removes the tag. */
 function applyImageOverride(
   containers: readonly Container[],
   { name, newName, newTag, digest, tagSuffix }: RawObject,

@@ -4,7 +4,7 @@ import { type BundleFiles, joinPath } from "./bundle-files.ts";
 import { hasSubcharts } from "./chart-images.ts";
 import { findKustomization } from "./kustomize.ts";
 
-/** The kinds that are known to run nothing, by API group. An operator may make Pods of any other. */
+/** The kinds that are known to run nothing, by API group. An operator may create Pods for any other kind. */
 const passiveKinds = new Set(
   Object.entries({
     "": "ConfigMap Secret Namespace ServiceAccount Service ResourceQuota LimitRange PersistentVolume PersistentVolumeClaim",
@@ -25,7 +25,7 @@ const passiveKinds = new Set(
 /** Comments, and the actions of a template that print nothing. */
 const noOutputLine = /^(?:#.*|\{\{-? ?(?:if|else|end|range|with)\b[^{}]*\}\})?$/;
 
-/** True if a Bundle has manifests, and all are known to run nothing. The files of all its targets count. It may throw. */
+/** True if a Bundle has manifests, and all are known to run nothing. The files of all its targets count. May throw. */
 export function isOnlyConfiguration(files: BundleFiles): boolean {
   let hasManifests = false;
   for (const name of files.names) {
@@ -43,7 +43,7 @@ export function isOnlyConfiguration(files: BundleFiles): boolean {
   return hasManifests;
 }
 
-/** Helm renders a template of any extension. A packed chart counts too, so that it raises a doubt. */
+/** Helm renders a template of any extension. A packed chart counts too, so that the Bundle is not classified as configuration. */
 function isManifest(name: string, files: BundleFiles): boolean {
   const base = posix.basename(name);
   if (`/${name}`.includes("/templates/")) return !/^_.*\.tpl$|^NOTES\.txt$/.test(base);
@@ -65,7 +65,7 @@ function isEmpty(document: string): boolean {
   return true;
 }
 
-/** CRDs are too long to parse, and templates are no YAML. So only the lines without indentation are read. */
+/** CRDs are too long to parse, and templates are not valid YAML. So only the lines without indentation are read. */
 function isPassive(document: string): boolean {
   const field = (name: string) => {
     const [line = "", another] = document.match(new RegExp(`^${name}:.*`, "gm")) ?? [];

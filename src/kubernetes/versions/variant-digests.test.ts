@@ -9,7 +9,7 @@ import { readBundleContent } from "./bundle-versions.ts";
 type Files = Readonly<Record<string, string>>;
 const stages = ["dev", "prod"];
 
-/** The stages whose digest is not known to stay when a line is added to a file. */
+/** The stages whose digest may change when a line is added to a file. */
 function changedBy(path: string, files: Files, optionsOf: (stage: string) => RawObject): string {
   const digestsOf = (all: Files) => {
     const resources = Object.entries(all).map(([name, content]) => ({ name, content }));
@@ -40,7 +40,7 @@ test.each<[string, string, string, Files?]>([
   expect(changedBy(path, files, (stage) => ({ kustomize: { dir: `./${stage}/` } }))).toBe(changed);
 });
 
-test("Fleet's own overlays, and a chart that only one stage has, are that stage's", () => {
+test("Fleet's own overlays, and a chart that only one stage uses, belong to that stage", () => {
   const files = { "web.yaml": "", "overlays/dev/web_patch.yaml": "", "overlays/prod/web_patch.yaml": "" };
   const changed = Object.keys(files).map((path) => changedBy(path, files, (stage) => ({ yaml: { overlays: [stage] } })));
   expect(changed).toEqual(["dev,prod", "dev", "prod"]);

@@ -2,7 +2,8 @@ import { hash } from "node:crypto";
 import { type BundleFiles, joinPath } from "./bundle-files.ts";
 import { findKustomization } from "./kustomize.ts";
 
-// Fleet's id covers all files of a Bundle, so a change of dev's overlay gives production a new id too. A digest does not.
+// Fleet's id covers all files of a Bundle, so a change to dev's overlay also changes production's id. A digest covers only the
+// files of one variant.
 
 /** One way in which clusters read a Bundle. */
 export interface Variant {

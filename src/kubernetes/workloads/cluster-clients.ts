@@ -16,7 +16,7 @@ export type WorkloadAccessSettings = Pick<
   "workloadWorkspaces" | "rancherUrl" | "rancherTokenFile" | "workloadKubeconfig"
 >;
 
-/** What one version of the operator's file holds. */
+/** The contents of one version of the operator's token or kubeconfig file. */
 interface AccessFile {
   readonly token: string;
   readonly kubeconfig: KubeConfig | undefined;
@@ -24,7 +24,9 @@ interface AccessFile {
   readonly clients: Map<string, KubernetesClient>;
 }
 
-/** The clients for downstream clusters, from the operator's token or kubeconfig alone. The file may come late, and may change. */
+/**
+ * The clients for downstream clusters, using only the operator's token or kubeconfig. The file may appear later, and may change.
+ */
 export class ClusterClients {
   readonly #settings: WorkloadAccessSettings;
   readonly #clock: Clock;
@@ -37,7 +39,7 @@ export class ClusterClients {
     this.#clock = clock;
   }
 
-  /** See `WorkloadAccess.covers`. It knows a kubeconfig from its first use on. */
+  /** See `WorkloadAccess.covers`. A kubeconfig's contexts count only after its first use. */
   covers(cluster: ClusterRecord): boolean {
     if (this.#settings.workloadKubeconfig === "") return cluster.labels[rancherIdLabel] !== undefined;
     return listContextNames(cluster).some((it) => this.#contextNames.has(it));
@@ -55,7 +57,7 @@ export class ClusterClients {
     const config = new Config();
     config.loadFromClusterAndUser(server, user);
     allowLoopback(server);
-    // The usual remedy is for the management cluster. `problemOf` adds the right one after it has cut the error.
+    // The default remedy is for the management cluster. `describeProblem` adds the right one after it has truncated the error.
     const credentials = new KubernetesCredentials(config, server.server, { clock: this.#clock, remedy: "" });
     const client = new KubernetesClient({ credentials, clock: this.#clock });
     clients.set(name, client);
@@ -105,7 +107,7 @@ export class ClusterClients {
   }
 }
 
-/** The current context is never used, because it would answer for every cluster. */
+/** The current context is never used, because it would match every cluster. */
 function resolveContext(cluster: ClusterRecord, kubeconfig: KubeConfig) {
   const names = listContextNames(cluster);
   const [context] = names.flatMap((it) => kubeconfig.getContextObject(it) ?? []);

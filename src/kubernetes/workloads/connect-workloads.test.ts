@@ -9,7 +9,7 @@ import { KubernetesError } from "../kubernetes-error.ts";
 import type { KubernetesObject } from "../kubernetes-object.ts";
 import { connectWorkloads } from "./connect-workloads.ts";
 
-test("a cluster that hangs is given up, left alone, logged once, and then asked with the new token", async () => {
+test("a cluster that hangs times out, is skipped for a while, is logged once, and is then read with the new token", async () => {
   const tokens: unknown[] = [];
   const rancher = await startHttpFace(
     async ({ headers }, response) => void (tokens.push(headers.authorization) > 1 && response.end("{}")),
@@ -38,7 +38,7 @@ test("a cluster that hangs is given up, left alone, logged once, and then asked 
   expect([tokens, logged.length]).toEqual([["Bearer first", "Bearer second"], 1]);
 });
 
-/** Reads the cluster oslo with a kubeconfig. Each read gets the next of `statuses` as its answer. */
+/** Reads the cluster oslo with a kubeconfig. Each read gets the next of `statuses` as its response. */
 async function withKubeconfig({ statuses = [] as number[], user = { token: "t" } as object, context = "oslo", text = "" }) {
   const server = await startHttpFace(async (_, response) => void response.writeHead(statuses.shift() ?? 200).end("{}"));
   const folder = await mkdtemp(join(tmpdir(), "signalman-kubeconfig-"));
@@ -87,7 +87,7 @@ test.each([
   expect(counted).toEqual([failure]);
 });
 
-test("a refusal by the management cluster is no lost access to a downstream cluster", async () => {
+test("a denial by the management cluster does not count as lost access to a downstream cluster", async () => {
   const { read, counted, management } = await withKubeconfig({});
   management.get = () => Promise.reject(new KubernetesError({ status: 403, reason: "Forbidden", message: "forbidden" }));
   expect([await read(), counted]).toEqual(["its BundleDeployment cannot be read: forbidden.", ["other"]]);

@@ -9,7 +9,7 @@ export interface WorkloadConnection {
   close(): Promise<void>;
 }
 
-/** undefined if the operator has allowed nothing, which is the default. */
+/** undefined if the operator has not configured access, which is the default. */
 export function connectWorkloads(
   settings: WorkloadAccessSettings,
   options: Omit<WorkloadReaderOptions, "getClient">,
@@ -20,7 +20,7 @@ export function connectWorkloads(
   const hasCredentials = rancherTokenFile !== "" || workloadKubeconfig !== "";
   return {
     access: {
-      // A link reads nothing, so Rancher's address is enough for the platform's own workspaces.
+      // A link needs no read access, so Rancher's URL is enough for the platform's own workspaces.
       workspaces: named.length > 0 || hasCredentials ? named : platformNamespaces,
       rancherUrl,
       covers: hasCredentials ? (cluster) => clients.covers(cluster) : undefined,

@@ -18,7 +18,7 @@ export function getWorkload(workload: Workload, { client, options }: WorkloadReq
   return client.get(toResourcePath(workloadKinds[workload.kind], workload), options);
 }
 
-/** The Pods of a workload's newest revision. The old ones may still have the fault that the commit fixes. */
+/** The Pods of a workload's newest revision. Older Pods may still have the problem that the commit fixes. */
 export async function listNewestPods(workload: Workload, context: WorkloadRequestContext): Promise<readonly unknown[]> {
   const object = await getWorkload(workload, context);
   if (workload.kind === "Pod") return [object];
@@ -36,7 +36,7 @@ export async function listNewestPods(workload: Workload, context: WorkloadReques
   };
   switch (workload.kind) {
     case "Deployment": {
-      // A paused Deployment makes no ReplicaSet for its new template.
+      // A paused Deployment creates no ReplicaSet for its new template.
       if (getField(object, "spec.paused") === true) return [];
       const getRevision = (it: unknown) => getAnnotation(it, "deployment.kubernetes.io/revision");
       const newest = (await listOwned(replicaSets, object)).find((it) => getRevision(it) === getRevision(object));

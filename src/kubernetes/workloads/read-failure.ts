@@ -1,9 +1,9 @@
 import { KubernetesError } from "../kubernetes-error.ts";
 
-/** The operator's file with the token or the kubeconfig is missing or wrong. */
+/** The operator's token or kubeconfig file is missing or invalid. */
 export class AccessFileError extends Error {}
 
-/** Only the first two mean that access is lost. A cluster may be offline, or be left out of the kubeconfig on purpose. */
+/** Only the first two mean that access is lost. A cluster may be offline, or omitted from the kubeconfig on purpose. */
 export type WorkloadReadFailure = "credentials" | "forbidden" | "other";
 
 export function classifyReadFailure(error: unknown): WorkloadReadFailure {

@@ -48,7 +48,7 @@ test.each([
   ["secret", "web: Secret [withheld] is missing"],
   ["key", "web: ConfigMap [withheld] has no key [withheld]"],
   ["mount", "web: not started; it mounts Secret [withheld]"],
-] as const)("%s: what a Secret may have fed is withheld", async (name, text) => {
+] as const)("%s: text that may come from a Secret is withheld", async (name, text) => {
   expect(await causeOf(name, { deployment: { hasSecretValues: true } })).toBe(
     `${text} (seen on berlin)\nWithheld, as it may come from a Secret. See: kubectl get deployments -n ${name} web -o yaml`,
   );
@@ -61,11 +61,11 @@ test("a token in an image is dropped, and an unknown message is not shown", asyn
   );
 });
 
-test("the words in an image's name are not taken for the registry's answer", async () => {
+test("the words in an image's name are not mistaken for the registry's response", async () => {
   expect(await causeOf("tag", replacing(/shop/g, "forbidden"))).toContain("cannot be pulled: not found");
 });
 
-test("the former revision's Pod does not count, although its fault would come first", async () => {
+test("the previous revision's Pod does not count, although its failure would rank first", async () => {
   expect(JSON.stringify(recordedObjects("fixed"))).toContain("not found");
   expect(await causeOf("fixed")).toContain("web crashes");
 });
@@ -105,7 +105,7 @@ test("a Job's failed Pod counts", async () => {
   expect(await causeOf("daemon", { edit, resource: { apiVersion: "batch/v1", kind: "Job" } })).toContain("exit code 1");
 });
 
-test("a kubelet that only backs off does not take the reason away", async () => {
+test("the reason is kept while the kubelet only reports a back-off", async () => {
   const whole = (await read("tag")).cause;
   const bare = (await read("tag", replacing(/not found/g, ""))).cause!;
   const other = (await read("host")).cause!;

@@ -23,9 +23,9 @@ import { type WorkloadReadFailure, classifyReadFailure } from "./read-failure.ts
 
 /** A cluster that hangs must leave time to try another within the settle time. */
 const requestTimeoutMs = 5_000;
-/** A cluster that did not answer is left alone for this long, however many bundles wait for it. */
+/** A cluster that did not respond gets no requests for this long, however many bundles wait for it. */
 const unreachableBackoffMs = 8_000;
-/** The workloads that are read of one bundle. */
+/** The maximum number of workloads that are read for one bundle. */
 const workloadsMax = { cause: 5, images: 12 };
 
 export interface WorkloadReaderOptions {
@@ -82,7 +82,7 @@ export class WorkloadReader {
       .get(toResourcePath(resources.bundleDeployments, deployment), options)
       .catch(nullIfNotFound)
       .catch((error: unknown) => {
-        // A refusal here says nothing of the access to the downstream cluster.
+        // An error here comes from the management cluster, and must not count as lost access to the downstream cluster.
         throw new Error(`its BundleDeployment cannot be read: ${toErrorMessage(error)}`);
       });
     if (["spec.deploymentID", "status.appliedDeploymentID"].some((it) => getField(object, it) !== deployment.deploymentId))

@@ -27,7 +27,7 @@ import { type Followed, follow } from "../follow.ts";
 const passMs = 10;
 const waitingMax = 10;
 const clusters = ["berlin", "lisbon", "oslo"];
-/** Two GitRepos of each of these repositories, one of each of the others. */
+/** The number of repositories that have two GitRepos. Each of the others has one. */
 const sharedRepositories = 2;
 
 /** The users' actions on a GitRepo, with their relative frequency. */
@@ -35,7 +35,7 @@ const actWeights = { push: 5, quickPushes: 2, merge: 3, pushBad: 1, forcePush: 1
 
 /**
  * The simulated Fleet, clusters and repositories with a real API server, GitHub and three receivers: `board` is healthy, `log` is
- * slow and wants every message, `chat` is down until `endFaults`.
+ * slow and must get every message, `chat` is down until `endFaults`.
  */
 export class ChaosWorld {
   readonly stage: Stage;
@@ -85,7 +85,7 @@ export class ChaosWorld {
     this.#timer = setInterval(() => this.#advance(), passMs);
   }
 
-  /** First commits, receivers and the Notification. */
+  /** Creates the first commits, the receivers and the Notification. */
   async prepare(): Promise<void> {
     for (const receiver of Object.values(this.receivers)) this.#faces.push(await startWebhookReceiver(receiver));
     this.receivers.log.behave({ kind: "slow", latencyMs: 150 });
@@ -149,7 +149,7 @@ export class ChaosWorld {
     await Promise.allSettled(this.#awaited.keys());
   }
 
-  /** How long the user who has waited longest for an outcome has done so; 0 if nobody waits. */
+  /** The longest time for which any user has been waiting for an outcome; 0 if nobody is waiting. */
   get longestWaitMs(): number {
     return Math.max(0, ...[...this.#awaited.values()].map((sinceMs) => Date.now() - sinceMs));
   }
@@ -225,7 +225,7 @@ export class ChaosWorld {
     this.#now.setRevision(gitRepo.name, revision);
   }
 
-  /** With outcome null the branch stays where it is: a pull request's head. */
+  /** If the outcome is null, the branch does not move: the commit is a pull request's head. */
   async #push(repository: RepositoryTruth, { outcome, parents, number }: Pushed): Promise<TrueCommit> {
     const text = `${repository.name} ${repository.commits.size}`;
     const sha = createHash("sha1").update(text).digest("hex");
@@ -255,7 +255,7 @@ export class ChaosWorld {
     return this.stage.github.latestStatuses(`acme/${repository.name}`, sha).get(contexts.status(name))?.state ?? "";
   }
 
-  /** Waits until GitHub shows an outcome. So the share of commits that are reported does not depend on the machine's speed. */
+  /** Waits until GitHub shows an outcome, so that the fraction of reported commits does not depend on the machine's speed. */
   async #told(gitRepo: GitRepoOfWorld): Promise<void> {
     const { repository, revision } = gitRepo;
     const sha = revision === "" ? repository.head : revision;
@@ -293,11 +293,11 @@ function saveOf(delivery: KubernetesObject): Save {
 interface Pushed {
   readonly outcome: BundleOutcome | null;
   readonly parents: readonly string[];
-  /** Of the pull request that it merges. */
+  /** The number of the pull request that it merges. */
   readonly number?: number;
 }
 
-/** Fleet's polling, the Job and what follows it. */
+/** The time for Fleet's polling, the Job and the steps after it. */
 const badMs = 5_000;
 /** A wait usually takes seconds. It is longer on a busy machine, where Fleet waits for the API server. */
 const patienceMs = 300_000;

@@ -1,4 +1,4 @@
-// When did the product begin to send the message that a status belongs to? What it says had to be true then, and not on arrival.
+// Computes when the product began to send a status's message. The status had to be true at that time, not on arrival.
 
 export interface PostedStatus {
   readonly repository: string;
@@ -15,8 +15,8 @@ export interface HostRequest {
 }
 
 /**
- * Writes for one owner go one at a time (hosts/github/throttled-fetch.ts). So a message's first status may have waited for each
- * unanswered request to time out, and its further statuses for each request since the first. The lists are oldest first.
+ * Writes for one owner are sent one at a time (hosts/github/throttled-fetch.ts). So a message's first status may have waited for each
+ * request without a response to time out, and its later statuses for each request since the first. The lists are oldest first.
  */
 export function messageStartMs(
   status: PostedStatus,
@@ -32,7 +32,7 @@ export function messageStartMs(
     status.createdMs,
     [...writes, ...unanswered].toSorted((a, b) => a.atMs - b.atMs),
   );
-  // After a pause, the status is not of that first one's message, or the message was tried again.
+  // After a pause, either the status belongs to a different message than the first status, or the message was retried.
   return waitedSinceMs(busyMs <= first.createdMs ? first.createdMs : status.createdMs, unanswered);
 }
 

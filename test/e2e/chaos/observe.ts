@@ -33,7 +33,7 @@ export function observe(world: ChaosWorld, startsMs: readonly number[]): Observe
     stages: new Map(),
     truth: world.truth,
     wanted: world.wanted,
-    // A wait for an answer cannot begin before the process that asks.
+    // A wait for a response cannot begin before the process that sends the query has started.
     questions: { wasUnknowable: ({ forMs }, [, toMs]) => toMs - Math.min(...startsMs) >= forMs },
     gitRepos: world.gitRepos,
     find(name) {
@@ -101,7 +101,7 @@ function hookOf({ atMs, headers, body, status }: ReceivedRequest, receiver: stri
   };
 }
 
-/** All that was ever posted, oldest first. */
+/** Every status that was ever posted, oldest first. */
 function statuses({ stage, repositories, ended }: ChaosWorld): Status[] {
   const all = repositories.flatMap(({ name }) => {
     const hosted = stage.github.repository(`acme/${name}`);

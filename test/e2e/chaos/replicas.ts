@@ -31,7 +31,7 @@ export class Replicas {
   /** Process start times, in milliseconds since the epoch. A process may treat the state that it finds at start as old. */
   readonly startsMs: number[] = [];
   kills = 0;
-  /** The exit codes of processes that were asked to stop during the run. */
+  /** The exit codes of processes that were stopped gracefully during the run. */
   readonly exitCodes: (number | null)[] = [];
 
   private constructor(stage: Stage, proxy: ForwardProxy, relays: readonly Replica["relays"][]) {
@@ -91,7 +91,7 @@ export class Replicas {
     return await Promise.all(this.#replicas.map(({ product }) => product.stop()));
   }
 
-  /** Everything is gone afterwards. */
+  /** Stops and cleans up everything. */
   async stop(): Promise<void> {
     await Promise.all(this.#replicas.map(({ product }) => product.kill()));
     await this.#lease.stop();

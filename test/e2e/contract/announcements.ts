@@ -6,7 +6,7 @@ import { SlotMemories } from "../../../src/engine/slot-memories.ts";
 import { attemptOf, neverAborted } from "../../modules/github/destination-under-test.ts";
 import { connectedHosts, type HostUnderTest } from "./host-under-test.ts";
 
-/** An announcement rests on the login that a host names, and on hidden lines that it must keep as they were written. */
+/** An announcement depends on the login that a host returns, and on hidden lines that the host must store unchanged. */
 export function announcementsContract(start: (name: string) => Promise<HostUnderTest>): void {
   test.each(["developer", "renovate"])(
     "a failure of a pull request by %s mentions one person once, although each message comes from a new process",

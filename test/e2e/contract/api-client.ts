@@ -12,7 +12,7 @@ export interface ApiServerAddress {
 export interface ApiAnswer {
   readonly code: number;
   readonly headers: Readonly<Record<string, string | readonly string[] | undefined>>;
-  /** Parsed where it is JSON, else the text. */
+  /** The parsed body if it is JSON, otherwise the text. */
   // oxlint-disable-next-line typescript/no-explicit-any -- tests look into answers of any shape
   readonly body: any;
 }
@@ -20,7 +20,7 @@ export interface ApiAnswer {
 export interface ApiRequestOptions {
   readonly body?: unknown;
   readonly contentType?: string;
-  /** In place of the address's own token; "" sends none. */
+  /** Replaces the address's own token; "" sends none. */
   readonly token?: string;
   readonly signal?: AbortSignal;
 }
@@ -33,7 +33,9 @@ function parsed(text: string): unknown {
   }
 }
 
-/** A bare client for tests: no retries, no schema, whatever the server says is the answer. `close` frees its connections. */
+/**
+ * A minimal client for tests: it has no retries and no schema, and returns any response as it is. `close` frees its connections.
+ */
 export class ApiClient {
   readonly #address: ApiServerAddress;
   readonly #agent: Agent;

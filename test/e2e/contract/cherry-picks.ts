@@ -38,7 +38,7 @@ export function cherryPicksContract(start: () => Promise<HostUnderTest>): void {
     return await server.git.commit(added, { branch, message, ...options });
   }
 
-  /** Merges a pull request of two commits into main, which moves before and after. */
+  /** Merges a pull request of two commits into main. Main gets other commits before and after the merge. */
   async function merged(title: string, method: MergeMethod) {
     const first = await commit({ branch: title, parents: [server.git.head("main")] });
     const second = await commit({ branch: title });
@@ -47,7 +47,7 @@ export function cherryPicksContract(start: () => Promise<HostUnderTest>): void {
     return { first, second, merge, later: await commit({}) };
   }
 
-  /** What production's commits since `base` have left of each pull request. */
+  /** Returns what remains of each pull request after production's commits since `base`. */
   async function deploy(base = deployed): Promise<Readonly<Record<string, string>>> {
     await server.push();
     deployed = server.git.head(branch)!;

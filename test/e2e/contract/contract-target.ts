@@ -6,9 +6,9 @@ export interface ContractTarget {
   readonly token: string;
   /** The text of a kubeconfig file with the two above. */
   readonly kubeconfig: string;
-  /** PEM; "" where the server speaks plain HTTP. */
+  /** PEM; "" if the server uses plain HTTP. */
   readonly certificateAuthority: string;
-  /** Makes the server forget its history up to now: continue tokens of earlier lists expire. */
+  /** Makes the server drop its history up to now: continue tokens of earlier lists expire. */
   compact(): Promise<void>;
 }
 

@@ -13,7 +13,7 @@ export const groups = {
 export interface ContractWorld {
   readonly target: ContractTarget;
   readonly client: ApiClient;
-  /** Makes a namespace of its own for one test and returns its name. */
+  /** Creates a separate namespace for one test and returns its name. */
   readonly namespace: () => Promise<string>;
 }
 
@@ -56,7 +56,7 @@ interface BundleFields {
   readonly status?: unknown;
 }
 
-/** A custom resource to try things on. */
+/** A custom resource for use in tests. */
 export function bundle({ spec = { size: 1 }, status, ...metadata }: BundleFields) {
   return { apiVersion: "fleet.cattle.io/v1alpha1", kind: "Bundle", metadata, spec, ...(status === undefined ? {} : { status }) };
 }

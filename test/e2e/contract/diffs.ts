@@ -13,7 +13,7 @@ const sorted = (files: readonly FileDiff[]) => files.toSorted((one, other) => (o
 const many = (folder: string, length: number, text = "") =>
   Object.fromEntries(Array.from({ length }, (_, index) => [`${folder}/${index}`, `${folder} ${index}\n${text}`]));
 
-/** How every git host tells what a commit changed. The tests share one repository, and run in order. */
+/** How every git host reports what a commit changed. The tests share one repository, and run in order. */
 export function diffsContract(start: () => Promise<HostUnderTest>): void {
   let server: HostUnderTest;
   let hosts: Awaited<ReturnType<typeof connectedHosts>>;
@@ -31,7 +31,7 @@ export function diffsContract(start: () => Promise<HostUnderTest>): void {
   }
   const diffAfter = async (files: Files) => await diffOf(await server.git.commit(files));
 
-  /** Commits a file with git's mode for a program or a symbolic link. */
+  /** Commits a file with git's mode for an executable or a symbolic link. */
   async function commitMode(mode: string, path: string, content: string): Promise<string> {
     const { git } = server;
     const head = `commit refs/heads/main\ncommitter Ada <ada@example.com> 1 +0000\ndata 0\nfrom ${git.head("main")}`;

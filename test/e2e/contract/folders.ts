@@ -10,7 +10,7 @@ import { connectedHosts, type HostUnderTest } from "./host-under-test.ts";
 
 const { signal } = new AbortController();
 
-/** How every git host tells the files of landings. The tests share one repository, and run in order. */
+/** How every git host reports the files of landings. The tests share one repository, and run in order. */
 export function foldersContract(start: () => Promise<HostUnderTest>): void {
   let server: HostUnderTest;
   let hosts: Awaited<ReturnType<typeof connectedHosts>>;

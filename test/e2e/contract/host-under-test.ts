@@ -24,7 +24,7 @@ export interface HostUnderTest {
   readonly repository: Repository;
   readonly tokens: { readonly signalman: string; readonly developer: string; readonly reader: string };
   readonly git: GitRepository;
-  /** Makes the server see the changes of `git`. */
+  /** Pushes the changes in `git` to the server. */
   push(): Promise<void>;
   openPullRequest(branch: string, title: string, more?: { base?: string; body?: string; author?: string }): Promise<number>;
   merge(number: number, method: MergeMethod | "fast-forward"): Promise<string>;

@@ -201,7 +201,7 @@ export function kubernetesApiListContract(source: ContractTargetSource): void {
     test("a watch ends by itself after timeoutSeconds", async () => {
       const lines: WatchLine[] = [];
       const home = await world().namespace();
-      // Version 0 reads from the server's cache: with etcd before 3.4.25 the server cannot know how stale its cache is.
+      // Version 0 reads from the server's cache: with etcd before 3.4.25 the server cannot determine how stale its cache is.
       const query = "watch=1&timeoutSeconds=1&resourceVersion=0";
       for await (const line of world().client.watch(`${bundlesIn(home)}?${query}`)) lines.push(line);
       expect(lines).toEqual([]);

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { bundle, bundlesIn, groups, useContractWorld } from "./contract-world.ts";
 import type { ContractTargetSource } from "./contract-target.ts";
 
-/** Tests the answers to reads and writes that Signalman relies on. Runs against the simulated and the real API server. */
+/** Tests the responses to reads and writes that Signalman relies on. Runs against the simulated and the real API server. */
 export function kubernetesApiContract(source: ContractTargetSource): void {
   const world = useContractWorld(source);
   const rejected = (code: number, reason: string) => ({ code, body: { kind: "Status", status: "Failure", code, reason } });

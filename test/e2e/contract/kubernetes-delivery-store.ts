@@ -31,7 +31,7 @@ export function deliveryDocument(namespace: string, { name = "status-1", shard =
   };
 }
 
-/** Tests the promises of the Delivery store against an API server that answers. */
+/** Tests the guarantees of the Delivery store against a reachable API server. */
 export function kubernetesDeliveryStoreContract(source: ContractTargetSource): void {
   const world = useContractWorld(source);
   const path = (home: string, name = "status-1") => `/apis/signalman.dev/v1alpha1/namespaces/${home}/deliveries/${name}`;

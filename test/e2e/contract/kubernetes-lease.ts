@@ -18,7 +18,7 @@ export function kubernetesLeaseContract(source: ContractTargetSource): void {
 
   interface Candidate {
     readonly lease: Lease;
-    /** One for each time that it took the lease. */
+    /** One signal for each time that it acquired the Lease. */
     readonly held: AbortSignal[];
     readonly end: () => Promise<void>;
   }

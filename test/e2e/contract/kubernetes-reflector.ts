@@ -25,7 +25,7 @@ interface Interruptions {
   readonly beforeWatch?: () => Promise<void>;
 }
 
-/** Lets the world move on between two requests of the reflector. */
+/** Lets a test change objects between two requests of the reflector. */
 class InterruptedClient extends KubernetesClient {
   interruptions: Interruptions = {};
 
@@ -54,7 +54,7 @@ function latest(told: readonly Reported[]): ReadonlySet<string> {
 export function kubernetesReflectorContract(source: ContractTargetSource): void {
   const world = useContractWorld(source);
 
-  /** Runs `work` beside a reflector of the Bundles in a namespace, and ends both. */
+  /** Runs `work` while a reflector watches the Bundles in a namespace, then stops both. */
   async function reflecting(
     { home, ...options }: { home: string } & Interruptions & Partial<ReflectorOptions<KubernetesObject>>,
     work: (reflector: Reflector<KubernetesObject>, told: readonly Reported[]) => Promise<void>,

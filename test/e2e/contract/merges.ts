@@ -9,7 +9,7 @@ const { signal } = new AbortController();
 const methods = ["merge", "squash", "rebase", "fast-forward"] as const;
 type Method = (typeof methods)[number];
 
-/** How every git host tells what has landed on a branch. The tests share one repository, and run in order. */
+/** How every git host reports what has landed on a branch. The tests share one repository, and run in order. */
 export function mergesContract(start: () => Promise<HostUnderTest>): void {
   let server: HostUnderTest;
   let hosts: Awaited<ReturnType<typeof connectedHosts>>;
@@ -105,7 +105,7 @@ export function mergesContract(start: () => Promise<HostUnderTest>): void {
     await commit();
     await mergeBranch(branch, "carrier", outer);
     const landings = await since(base);
-    // GitLab rebases the branch itself, and then moves forwards to it.
+    // GitLab rebases the branch itself, and then fast-forwards to it.
     const isRewritten = server.name === "gitlab" && outer === "rebase";
     expect(outlineOf(landings)).toBe("push, carrier(push, push, kept, push, dropped, push)");
     expect(leftAfter(landings)).toEqual({

@@ -4,7 +4,7 @@ import type { ContractTarget } from "./contract-target.ts";
 import { realTarget } from "./real-target.ts";
 import { recordingContract } from "./recordings.ts";
 
-/** Different endings of Jobs, deletions with finalizers, and forty-five commits in a row. */
+/** Different outcomes of Jobs, deletions with finalizers, and forty-five commits in a row. */
 const files = [
   "0.16.1-01-first-deploy",
   "0.16.1-04-job-fails-then-fix",

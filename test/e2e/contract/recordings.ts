@@ -15,7 +15,7 @@ const watched = [...lists, "/apis/batch/v1/jobs"];
 
 type Seen = Pick<WatchLine, "type" | "object">;
 
-/** Picks the fields that must be equal in a recorded and a played object. */
+/** Picks the fields that must be equal in a recorded and a replayed object. */
 function comparable({ type, object }: Seen): unknown {
   const { metadata, spec, status } = object;
   if (type === "DELETED") return { type };
@@ -29,7 +29,7 @@ function comparable({ type, object }: Seen): unknown {
     finalizers: metadata.finalizers ?? [],
     owners: metadata.ownerReferences ?? [],
     deleting: metadata.deletionTimestamp !== undefined,
-    // The server makes up the rest of a Job's spec.
+    // The server generates the rest of a Job's spec.
     spec: object.kind === "Job" ? {} : rest,
     status: status ?? {},
   };
@@ -51,7 +51,7 @@ function lastOf(lines: readonly Seen[]): Readonly<Record<string, unknown>> {
 }
 
 /**
- * Drops the extra first states of a played object. If an object existed before the recording, or was first seen with a status,
+ * Drops the extra first states of a replayed object. If an object existed before the recording, or was first seen with a status,
  * it is created without the status and then updated. The watch then reports two states for one recorded state.
  */
 function withoutMakingUp(seen: readonly unknown[], recorded: readonly unknown[]): readonly unknown[] {
@@ -64,7 +64,7 @@ function expectedLines(changes: readonly RecordedChange[], played: Played): read
   return changes.map(({ type, object }) => ({ type, object: rewriteRecorded(object, played) }));
 }
 
-/** Played recordings are seen by a watch as they were recorded: every state of every object, in order, generations included. */
+/** A watch sees a replayed recording as it was recorded: every state of every object, in order, including generations. */
 export function recordingContract(start: () => Promise<ContractTarget>, files: readonly string[]): void {
   describe.each(files.map((file) => ({ file, name: file.replace(/^.*\//, "") })))("$name", ({ file }) => {
     test("a watch sees every recorded state of every object, in order", async () => {
@@ -111,7 +111,7 @@ interface Following {
   readonly signal: AbortSignal;
 }
 
-/** Collects a watch's lines until it is aborted; `opened` when the list that it begins from was read. */
+/** Collects a watch's lines until it is aborted. `opened` signals that the initial list has been read. */
 function follow(
   client: ApiClient,
   path: string,

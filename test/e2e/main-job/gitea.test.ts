@@ -11,7 +11,7 @@ import { recipe } from "../../support/samples/recipe.ts";
 import { GiteaStage } from "../gitea-stage.ts";
 import { playSickNeighbour } from "./sick-neighbour.ts";
 
-// No step may have to happen within a time. So each waits for all of its reports, and the grace periods keep their defaults.
+// No step may depend on timing. So each step waits for all of its reports, and the grace periods keep their defaults.
 
 let world: GiteaStage;
 let product: ProductProcess;
@@ -162,7 +162,7 @@ test.concurrent("Gitea merges into production only once the gate has passed", as
   expect(await staging.merge(number)).toBe(staging.git.head("production"));
 });
 
-test.concurrent("beside a Modified app, each commit gets the outcome of its own app", ({ expect }) =>
+test.concurrent("while another app is Modified, each commit gets the outcome of its own app", ({ expect }) =>
   playSickNeighbour(world, expect));
 
 test("a rollback and a force-push are reported", async () => {
@@ -205,7 +205,7 @@ test("a failover after kill -9 and an outage of Gitea lose nothing", async ({ on
   onTestFinished(() => holder.kill());
   product = world.stage.startProduct("pod-2", world.stage.withOwnRights);
   await product.ready();
-  // The rollout cannot end without this cluster, so only the standby can report its end.
+  // The rollout cannot finish without this cluster, so only the standby can report its outcome.
   world.fleet.setClusterOnline("lisbon", false);
   await shows(await merge("killed", "merge"), /^pending/);
   await holder.kill();
@@ -231,7 +231,7 @@ test("the next process closes that issue on the recovery: one issue, closed once
   expect(timeline.map((it) => it.type)).toEqual(["close", "comment"]);
 });
 
-test("each report came once, and in order", async () => {
+test("each report arrived once, and in order", async () => {
   await hears("GitRepoReady outage");
   expect(hooks()).toEqual([
     "GitRepoReady first first",

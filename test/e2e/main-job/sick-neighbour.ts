@@ -7,7 +7,9 @@ import { patienceMs } from "../../patience.ts";
 
 const soon = { timeout: patienceMs, interval: 200 };
 
-/** Changes cart while wiki, in the same GitRepo, is Modified. The status for the whole GitRepo shows that wiki stays sick. */
+/**
+ * Changes cart while wiki, in the same GitRepo, is Modified. The status for the whole GitRepo shows that wiki stays unhealthy.
+ */
 export async function playSickNeighbour(world: GiteaStage, expect: ExpectStatic): Promise<void> {
   const [own, whole] = ["fleet/fleet-default/duo", "whole/duo"];
   const app = (name: string, version: string) => ({ [`apps/${name}/web.yaml`]: workload(name, `acme/${name}:${version}`) });

@@ -6,7 +6,8 @@ import type { StreamState } from "../../../src/core/delivery/stream/stream.ts";
 import { apply, type Manifest } from "../servers/control-plane/apply.ts";
 import { Stage } from "../stage.ts";
 
-// test/upgrade reads every field of this data. Here it lies in a real API server with today's CRDs, and `run` starts on it.
+// test/upgrade reads every field of this data. Here it is stored in a real API server with the current CRDs, and `run` starts on
+// it.
 
 const folder = join(import.meta.dirname, "../../upgrade/stored");
 const releases = readdirSync(folder).filter((it) => it.endsWith(".jsonl"));
@@ -30,7 +31,7 @@ afterAll(async () => {
   await stage?.stop();
 });
 
-test.each(releases)("the webhooks that wait in %s are sent, under their numbers", async (release) => {
+test.each(releases)("the webhooks queued in %s are sent, with their sequence numbers", async (release) => {
   const waiting = waitingStreams(release).flatMap(({ queue }) => queue.map((it) => `${it.sequence} ${it.event} ${it.commit}`));
   const sent = () =>
     stage.receiver
@@ -52,8 +53,8 @@ test.each(readdirSync(join(folder, "histories")))("the CRD keeps every field of 
 });
 
 /**
- * The release's streams in which a plain webhook about a commit waits. They come from many worlds with the same names, so each
- * gets a destination of its own. Their times move to the present, because an old message is given up.
+ * The release's streams that have a plain webhook about a commit in their queue. They come from many worlds with the same names,
+ * so each gets its own destination. Their times are moved to the present, because an old message is dropped.
  */
 function waitingStreams(release: string): readonly StreamState[] {
   return linesOf(release).flatMap((line, index) => {

@@ -22,13 +22,13 @@ const views = {
   "hostile rollout": `?app=fleet-default/hostile&commit=${sampleCommit(1)}`,
 };
 
-/** Everything that the browser complained about, and every address outside of the prefix that it asked for. */
+/** Every error that the browser reported, and every URL outside the prefix that it requested. */
 const complaints: string[] = [];
 const objects = new KubernetesObjects({ nowMs: 0 });
 let kubernetes: KubernetesApi;
 let board: Awaited<ReturnType<typeof startSampleBoard>>;
 let proxy: Server;
-/** If it is not 0, the proxy answers with this status itself. */
+/** If it is not 0, the proxy itself responds with this status. */
 let proxyStatus = 0;
 let browser: Awaited<ReturnType<typeof startChromium>>;
 let page: Page;
@@ -66,7 +66,7 @@ beforeAll(async () => {
   writeHistories(objects, [...busyWeeks(Date.now()), hostileHistory()]);
   writeFleetCounts(objects, busyWeeks(Date.now()));
   board = await startSampleBoard(kubernetes.kubeconfig);
-  // Every test goes through this proxy, which strips a prefix and passes on only whole answers.
+  // Every test goes through this proxy, which strips a prefix and forwards only complete responses.
   const relay = createServer(({ url = "" }, response) => {
     if (proxyStatus !== 0) return void response.writeHead(proxyStatus).end();
     void fetch(board.url + url.slice(prefix.length)).then(
@@ -103,8 +103,8 @@ async function shows(place: string, text: string | RegExp): Promise<void> {
   await expect.poll(shown).toMatch(text);
 }
 
-describe("the board, in a browser and below a prefix", () => {
-  test("has trouble first, the versions, the last change, what a stage lacks, and the gate's time", async () => {
+describe("the board, in a browser and under a path prefix", () => {
+  test("shows problems first, the versions, the last change, how far a stage is behind, and the gate's time", async () => {
     await open(views.board);
     await shows(".app h2", "hostile shop payments search postgres website");
     await shows(
@@ -129,7 +129,7 @@ describe("the board, in a browser and below a prefix", () => {
     );
   });
 
-  test("shows one cluster, and all again", async () => {
+  test("shows one cluster, and then all clusters again", async () => {
     await open(views.board);
     await page.getByRole("combobox", { name: "Cluster" }).selectOption("lab");
     await shows("#counts", "Apps on lab");
@@ -138,7 +138,7 @@ describe("the board, in a browser and below a prefix", () => {
     await shows("#counts", "Apps by stage");
   });
 
-  test("is filtered, and the filter is part of the address", async () => {
+  test("can be filtered, and the filter is part of the URL", async () => {
     await page.getByRole("searchbox").pressSequentially("pay deploying");
     await shows(".app h2", /^payments$/);
     await page.reload();
@@ -146,7 +146,7 @@ describe("the board, in a browser and below a prefix", () => {
     expect(await page.getByRole("searchbox").inputValue()).toBe("pay deploying");
   });
 
-  test("an app has a timeline and its figures, and a symbol leads to its rollout", async () => {
+  test("an app has a timeline and its figures, and a symbol links to its rollout", async () => {
     await open(views.app);
     await shows(
       "#figures tbody tr:last-child",
@@ -166,7 +166,7 @@ describe("the board, in a browser and below a prefix", () => {
     expect(page.url()).toBe(base + views.rollout);
   });
 
-  test("the keyboard leads from the board to a rollout, and shows where it is", async () => {
+  test("the keyboard navigates from the board to a rollout, and the focus is visible", async () => {
     await open("?find=shop");
     const follow = async (name: RegExp) => {
       const focused = page.locator(":focus");
@@ -183,13 +183,13 @@ describe("the board, in a browser and below a prefix", () => {
     await shows("h1", /^Update the base image$/);
   });
 
-  test.each(["board", "hostile app", "hostile rollout"] as const)("hostile texts stay text: %s", async (name) => {
+  test.each(["board", "hostile app", "hostile rollout"] as const)("hostile input is shown as plain text: %s", async (name) => {
     await open(views[name]);
     expect(await page.locator("main").textContent()).toContain(hostile);
     expect(await page.locator("main :is(img, script, b, [onerror], a[href^=javascript])").count()).toBe(0);
   });
 
-  test("an address that names nothing stays text too", async () => {
+  test("a URL that matches nothing is shown as plain text too", async () => {
     await open(`?app=${encodeURIComponent(hostile)}`);
     expect(await page.locator("h1").textContent()).toBe(`No history for ${hostile}`);
   });
@@ -208,7 +208,7 @@ describe("the board, in a browser and below a prefix", () => {
     expect(await page.evaluate(findUnnamed)).toEqual([]);
   });
 
-  test("no two states share a symbol, and each has a word", async () => {
+  test("no two states share a symbol, and each has a label", async () => {
     await open(views.app);
     const marks = await page
       .locator("#rollouts .mark")
@@ -220,7 +220,7 @@ describe("the board, in a browser and below a prefix", () => {
     expect(new Set(symbols.values()).size).toBe(4);
   });
 
-  test("stays current without a reload, and says so when the cluster, the board or the login is gone", async () => {
+  test("stays current without a reload, and warns if the cluster or the board is unreachable or the login is lost", async () => {
     await open("?find=new");
     await shows("#currency", "Live");
     writeHistories(objects, [sampleHistory({ gitRepo: "new" })]);
@@ -239,7 +239,7 @@ describe("the board, in a browser and below a prefix", () => {
     expect(await page.getByRole("alert").count()).toBe(0);
   });
 
-  test("shows no plain green that Fleet contradicts, and says when Fleet cannot read the repository", async () => {
+  test("shows no plain green that Fleet contradicts, and warns when Fleet cannot read the repository", async () => {
     const troubles = {
       "troubled-poll": { conditions: [{ type: "GitPolling", status: "False", message: "authentication required" }] },
       "troubled-job": {
@@ -263,7 +263,7 @@ describe("the board, in a browser and below a prefix", () => {
     await shows("h1 .wait", "1 matching app is deployed, with 1 warning");
   });
 
-  test("says at the top that run is not running", async () => {
+  test("warns at the top that run is not running", async () => {
     writeHistories(objects, [sampleHistory({ gitRepo: "unwritten", lease: "fleet-default/signalman-shard-eu" })]);
     await open("?find=unwritten");
     await shows("[role=alert]", /^Signalman shard eu is not running.* unwritten may be out of date/);

@@ -22,7 +22,7 @@ export interface Looks {
   readonly viewport: { readonly width: number; readonly height: number };
 }
 
-/** Starts Chromium (`CHROMIUM`, else Debian's) with a new profile; `close` ends it and removes the profile. */
+/** Starts Chromium (`CHROMIUM`, otherwise Debian's) with a new profile; `close` stops it and removes the profile. */
 export async function startChromium({
   colorScheme,
   viewport,

@@ -17,7 +17,7 @@ const screens = [
 ];
 const stop = new AbortController();
 const silent = new Writable({ write: (_chunk, _encoding, done) => done() });
-/** The tests play the story step by step. It stands still between them, so no test races its clock. */
+/** The tests run the story step by step. It is paused between them, so no test races against its clock. */
 const story = demoStory(null);
 let stage: DemoEnvironment;
 let browser: Awaited<ReturnType<typeof startChromium>>;
@@ -41,7 +41,7 @@ async function shows(place: Locator, text: string | RegExp): Promise<void> {
   await expect.poll(async () => (await place.allInnerTexts()).join(" ").replaceAll(/\s+/g, " ")).toMatch(text);
 }
 
-/** The share of an element that is on the screen, and not hidden by a box that scrolls. */
+/** The fraction of an element that is on the screen, and not hidden by a scrolling container. */
 function visibleShare(place: Locator): Promise<number> {
   return place.evaluate(
     (it) =>
@@ -95,7 +95,7 @@ describe("the first screen, on a phone and on a desktop", () => {
     await firstScreenShows(/❌ web 2.5.0 failed .*field is immutable/, /❌ web 2.4.1 → 2.5.0 failed .*field is immutable/);
   });
 
-  test("comes before the buttons and the promises, whose figures count what Signalman got right", async () => {
+  test("is above the buttons and the guarantees, whose figures count Signalman's correct reports", async () => {
     for (const screen of screens) {
       await page.setViewportSize(screen);
       const [pull, chat, controls, promises] = await Promise.all(
@@ -108,7 +108,7 @@ describe("the first screen, on a phone and on a desktop", () => {
     expect(await page.locator("#promises").innerText()).not.toContain("wrong");
   });
 
-  test("draws what Slack got, and a user's markup stays text", async () => {
+  test("renders what Slack received, and shows a user's markup as plain text", async () => {
     await play(story.slice(4, 5));
     const title = "<img src=x onerror=alert(1)> *bold* <!channel>";
     await stage.world.mergeChange(title, { "cart/note.yaml": "kind: ConfigMap\n" });
@@ -122,7 +122,7 @@ describe("the first screen, on a phone and on a desktop", () => {
 });
 
 describe("the page does not contradict itself:", () => {
-  test("a gate of 3 s names no time of day", async () => {
+  test("a gate of 3 s shows no time of day", async () => {
     await play([gateStep]);
     const said = stage.world.gitHub.requests
       .map(({ body }) => JSON.stringify(body ?? ""))
@@ -131,7 +131,7 @@ describe("the page does not contradict itself:", () => {
     expect(said.filter((it) => it.includes("UTC"))).toEqual([]);
   });
 
-  test("no red check stands below `All checks have passed`, although another app fails", async () => {
+  test("no red check appears below `All checks have passed`, although another app fails", async () => {
     await play(sickAppSteps.slice(0, 2));
     await shows(page.locator(".showcase"), /Greet visitors.*All checks have passed/);
     expect(await page.locator(".showcase .mark:not(.success)").count()).toBe(0);
@@ -158,7 +158,7 @@ describe("the page does not contradict itself:", () => {
   });
 });
 
-test("the terminal begins with the addresses of the page and the board", async () => {
+test("the terminal output begins with the URLs of the page and the board", async () => {
   const lines: string[] = [];
   const interrupt = new AbortController();
   const stdout = new Writable({

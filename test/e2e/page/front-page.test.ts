@@ -41,7 +41,7 @@ const edgesOf = (place: string, edge: "left" | "top" | "bottom" | "height") =>
     .locator(`${place}:visible`)
     .evaluateAll((all, name) => all.map((it) => Math.round(it.getBoundingClientRect()[name])), edge);
 
-test("25 healthy apps fit one screen, each in a line that hints at its last change and at what it lacks", async () => {
+test("25 healthy apps fit one screen, each in a line with its last change and how far it is behind", async () => {
   await open(commonLayout(Date.now(), { isCalm: true }));
   expect(await textsOf("h1 > .good")).toEqual(["All 28 apps are deployed"]);
   expect((await edgesOf(".app", "bottom")).filter((it) => it <= 900)).toHaveLength(25);
@@ -49,7 +49,7 @@ test("25 healthy apps fit one screen, each in a line that hints at its last chan
   expect(await textsOf(".app")).toContainEqual(expect.stringMatching(/^basket.*2\.5\.0.*2 behind#351 Keep a guest's/));
 });
 
-test("among a hundred apps trouble comes first with its cause, and stages line up at both widths", async () => {
+test("among a hundred apps, problems come first with their cause, and stages line up at both widths", async () => {
   await open(commonLayout(Date.now(), { healthyCount: 100 }));
   expect(await textsOf("h1 > .bad")).toEqual(["1 of 105 apps needs attention"]);
   const lines = await textsOf(".app");
@@ -71,7 +71,7 @@ test("among a hundred apps trouble comes first with its cause, and stages line u
   await expect.poll(() => textsOf(".app h2")).toEqual(["payments"]);
 });
 
-test("a cause stands by its own cell, and is whole on a phone", async () => {
+test("a cause is shown next to its own cell, and is not truncated on a phone", async () => {
   const cause = `3/3 clusters failed: berlin, lisbon, oslo: ${"MEMORY ".repeat(24)}the point`;
   const withCause = (it: BundleHistory) => (it.current.state === "failed" ? { ...it, current: { ...it.current, cause } } : it);
   await open(commonLayout(Date.now(), { healthyCount: 1 }).map((it) => ({ ...it, bundles: it.bundles?.map(withCause) })));
@@ -111,7 +111,7 @@ async function expectToFit(): Promise<void> {
 
 const lineOf = (name: string) => `.app:has(h2 a:text-is("${name}"))`;
 
-test("140 apps on one cluster without a history have the cluster's name, their own whole versions, and no last change", async () => {
+test("140 apps on one cluster without a history show the cluster's name, their own full versions, and no last change", async () => {
   await open(oneCluster(Date.now()));
   expect(await textsOf(".titles span")).toEqual(["App", "home-prod-1", "Last change"]);
   expect(await page.locator(".change").allTextContents()).toEqual(Array.from({ length: 140 }, () => ""));
@@ -122,7 +122,7 @@ test("140 apps on one cluster without a history have the cluster's name, their o
   await expect.poll(() => textsOf(".stage .versions li")).toHaveLength(5);
 });
 
-test("a namespace narrows the list, and stays in the address through a search and a reload", async () => {
+test("a namespace filters the list, and stays in the URL after a search and a reload", async () => {
   await open(oneCluster(Date.now()));
   await page.getByRole("combobox", { name: "Namespace" }).selectOption("monitoring");
   await expect.poll(() => textsOf("h1")).toEqual(["All 42 apps are deployed"]);
@@ -132,7 +132,7 @@ test("a namespace narrows the list, and stays in the address through a search an
   expect(new URL(page.url()).search).toBe("?namespace=monitoring&find=-14");
 });
 
-test("40 apps in three stages begin with the failure and today's changes, and hint only at what is surely lacking", async () => {
+test("40 apps in three stages begin with the failure and today's changes, and show as behind only if that is certain", async () => {
   await open(threeStages(Date.now()));
   const first = ["pihole", "rancher-monitoring", "synthetic-endpoint-probe-exporter", "cert-manager", "cert-manager-2"];
   expect((await textsOf(".app h2")).slice(0, 5)).toEqual(first);
@@ -143,7 +143,7 @@ test("40 apps in three stages begin with the failure and today's changes, and hi
   await expect.poll(() => textsOf(".stage")).toContainEqual(expect.stringContaining("Differences from dev are unknown"));
 });
 
-test("a failing bundle names its own commit and leads to its error, though a neighbour's commit came later", async () => {
+test("a failing bundle shows its own commit and links to its error, although another bundle has a later commit", async () => {
   await open(threeStages(Date.now()));
   expect(await textsOf(`${lineOf("pihole")} .change .sha`)).toEqual([sampleCommit(7).slice(0, 7)]);
   await page.locator(".cell.bad").click();
@@ -153,7 +153,7 @@ test("a failing bundle names its own commit and leads to its error, though a nei
   expect(page.url()).toContain(sampleCommit(7));
 });
 
-test("configuration is folded away, and a click or a search shows it", async () => {
+test("configuration is collapsed, and a click or a search shows it", async () => {
   await open(commonLayout(Date.now(), { healthyCount: 1, isCalm: true }));
   expect(await textsOf(".app h2")).toEqual(["accounts"]);
   await page.getByText("3 bundles with only CRDs or configuration").click();
@@ -169,7 +169,7 @@ test("many stages share cells, and one that fails has its own", async () => {
   expect([await textsOf(".good > .stage-name"), await textsOf(".bad > .stage-name")]).toEqual([["in 19 stages"], ["in store-7"]]);
 });
 
-test("a line admits a cluster that was left out, and a tag that is only set in values", async () => {
+test("a line points out an excluded cluster, and a tag that is only set in values", async () => {
   const versions = [{ kind: "image", name: "", version: "v7", isSetInValues: true }] as const;
   await open([
     sampleHistory({ current: { ...sampleHistory().current, versions }, clusters: [{ name: "tokyo", isBehind: true }] }),
@@ -191,7 +191,7 @@ test("the timeline shows versions, also of a rollout that kept its version, and 
   await expect.poll(() => textsOf(".lane :is(.newest, .ran text)")).toEqual(["web 2 failed", "web 1", "web 1"]);
 });
 
-test("apps of one name are told apart, and that name offers both", async () => {
+test("apps with the same name are distinguished, and a URL with that name offers both", async () => {
   await open(
     ["team-a", "team-b"].map((namespace) => sampleHistory({ namespace })),
     "?app=shop",
@@ -202,7 +202,7 @@ test("apps of one name are told apart, and that name offers both", async () => {
   await expect.poll(() => textsOf(".app-name")).toEqual(["shop team-a/shop", "shop team-b/shop"]);
 });
 
-test("a blocked GitRepo stands above its healthy apps, with the cause and the changes that wait", async () => {
+test("a blocked GitRepo is shown above its healthy apps, with the cause and the waiting changes", async () => {
   await using it = await startShop();
   it.setChartFault("serverDown");
   await it.merge("Cart: <b>bold</b> prices", release("cart"), deploysMs);
@@ -219,7 +219,7 @@ test("a blocked GitRepo stands above its healthy apps, with the cause and the ch
   await expectToFit();
 });
 
-test("what runs comes first, a failed change stands beside it, and two stages share its error and its row", async () => {
+test("the running version comes first, with a failed change next to it, and two stages share its error and its row", async () => {
   await open(["staging", "prod"].map((target, targetIndex) => ({ ...sampleFailedChange({ target }), targetIndex })));
   expect(await textsOf(".cell > :is(.version, .mark)")).toEqual(["2.4.1", "2.5.0 failed", "2.4.1", "2.5.0 failed"]);
   expect(await textsOf(".cause")).toEqual([expect.stringMatching(/immutable \(on staging-1; on prod-1\)$/)]);
@@ -232,7 +232,7 @@ test("what runs comes first, a failed change stands beside it, and two stages sh
   expect(await page.locator("main").innerText()).toMatch(/^(?!.*Unknown).*2\.4\.1 → 2\.5\.0/s);
 });
 
-test("a failed change that leaves the version alone does not colour that version", async () => {
+test("a failed change that keeps the version does not colour that version", async () => {
   await open([sampleFailedChange({ version: "2.4.1" })]);
   expect(await textsOf(".cell > :is(.version, .mark)")).toEqual(["2.4.1", "A change failed"]);
   const backgroundOf = (place: string) => page.locator(place).evaluate((it) => getComputedStyle(it).backgroundColor);

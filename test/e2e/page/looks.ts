@@ -1,8 +1,8 @@
 import type { Page } from "playwright-core";
 
 /**
- * In the browser: texts whose colour stands out from what is behind them by less than WCAG 2.2's 4.5 : 1 (3 : 1 where they are large). Colours
- * are read back through a canvas, whatever notation they are written in.
+ * In the browser: finds texts whose contrast with their background is below WCAG 2.2's 4.5 : 1 (3 : 1 for large text). Colours
+ * are read back through a canvas, so their notation does not matter.
  */
 export function findPoorContrast(): string[] {
   const canvas = document.createElement("canvas").getContext("2d", { willReadFrequently: true });
@@ -41,7 +41,7 @@ export function findPoorContrast(): string[] {
   return poor;
 }
 
-/** In the browser: names and versions on the board that are shortened, reach out of their place, or touch another text. */
+/** In the browser: finds names and versions on the board that are truncated, overflow their container, or touch another text. */
 export function findCrampedTexts(): string[] {
   return [...document.querySelectorAll(".app")].flatMap((line) => {
     const texts = [...line.querySelectorAll("h2, .version, .hint")].map((element) => {

@@ -7,7 +7,7 @@ import { type DemoEnvironment, startDemoEnvironment } from "../../../src/command
 import { startChromium } from "./chromium.ts";
 import { findPoorContrast, findUnnamed, tabThrough } from "./looks.ts";
 
-/** Everything that the browser complained about: no test may leave anything here. */
+/** Every error that the browser reported. It must be empty after each test. */
 const complaints: string[] = [];
 const stop = new AbortController();
 const silent = new Writable({ write: (_chunk, _encoding, done) => done() });
@@ -81,7 +81,7 @@ async function headIsDeployed(): Promise<void> {
   expect(status()).toMatch(/^success: /);
 }
 
-describe("the page of demo, in a browser", () => {
+describe("the demo's page, in a browser", () => {
   test("shows what Signalman waits for, as signalman explain prints it", async () => {
     await shows("#explain", /deployed; 3 of 3 clusters ready/);
   });
@@ -113,7 +113,7 @@ describe("the page of demo, in a browser", () => {
     await headIsDeployed();
   });
 
-  test("the link to the board leads to the demo's own history, and to the clusters of its newest rollout", async () => {
+  test("the board link opens the demo's own history, which links to the clusters of its newest rollout", async () => {
     await openBoard();
     await shows(".cell", /Deployed/);
     await page.getByRole("link", { name: "web", exact: true }).click();
@@ -126,7 +126,7 @@ describe("the page of demo, in a browser", () => {
     await headIsDeployed();
   });
 
-  test("the board leads from a Modified app to the lines for its fleet.yaml", async () => {
+  test("the board links from a Modified app to the lines for its fleet.yaml", async () => {
     const edited = { gitRepo: "shop", path: "cart", cluster: "berlin" };
     stage.world.act((fleet) => fleet.setWhole(edited, false));
     await openBoard();
@@ -137,7 +137,7 @@ describe("the page of demo, in a browser", () => {
     await headIsDeployed();
   });
 
-  test("`Roll back one commit` pins the GitRepo to an older commit; `Undo the rollback` takes the pin away", async () => {
+  test("`Roll back one commit` pins the GitRepo to an older commit; `Undo the rollback` removes the pin", async () => {
     await press("Merge a pull request");
     await headIsDeployed();
     await press("Roll back one commit");
@@ -148,7 +148,7 @@ describe("the page of demo, in a browser", () => {
     await headIsDeployed();
   });
 
-  test("`Force-push to main` takes the last commit off the branch, and the new one is deployed", async () => {
+  test("`Force-push to main` removes the last commit from the branch, and the new one is deployed", async () => {
     const before = head();
     await press("Force-push to main");
     await shows("#git .gone", before.slice(0, 7));
@@ -167,8 +167,8 @@ describe("the page of demo, in a browser", () => {
     await headIsDeployed();
   });
 
-  test("of two quick pull requests, the older commit is overtaken and reported with the newer one", async () => {
-    // The older commit must not be done before the newer one comes.
+  test("of two quick pull requests, the older commit is superseded and reported with the newer one", async () => {
+    // The older commit must not finish deploying before the newer one arrives.
     await flip("tokyo");
     await press("Merge a pull request");
     const older = head();
@@ -179,7 +179,7 @@ describe("the page of demo, in a browser", () => {
     await expect.poll(() => status(older)).toMatch(/^success: Superseded by #\d+; .*web .*deployed to staging and production$/);
   });
 
-  test("while GitHub is offline, pushes fail and the page says so; afterwards everything continues", async () => {
+  test("while GitHub is offline, pushes fail and the page shows this; afterwards everything continues", async () => {
     await flip("GitHub");
     await expect.poll(() => stage.world.gitHub.outage).toBe("refused");
     const before = head();
@@ -190,7 +190,7 @@ describe("the page of demo, in a browser", () => {
     await expect.poll(() => stage.world.gitHub.outage).toBe("up");
   });
 
-  test("a message that the receiver turned away survives `Crash Signalman`, a kill -9, and arrives once", async () => {
+  test("a message that the receiver rejected survives `Crash Signalman`, a kill -9, and arrives once", async () => {
     await flip("receiver");
     await shows("[data-act=receiver].offline", "Bring the webhook receiver online");
     await press("Merge a pull request");
@@ -215,7 +215,7 @@ describe("accessibility of the demo's page", () => {
     { colorScheme: "dark", width: 1_280 },
     { colorScheme: "light", width: 360 },
     { colorScheme: "dark", width: 360 },
-  ] as const)("$colorScheme, $width px wide: every text can be read, and nothing sticks out", async ({ colorScheme, width }) => {
+  ] as const)("$colorScheme, $width px wide: every text is legible, and nothing overflows", async ({ colorScheme, width }) => {
     await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
     await page.setViewportSize({ width, height: 800 });
     expect(await page.evaluate(findPoorContrast)).toEqual([]);
@@ -244,16 +244,16 @@ describe("accessibility of the demo's page", () => {
     await shows("#git", "deployed to staging and production");
   });
 
-  test("everything that can be operated has a name, one h1, and headings without gaps", async () => {
+  test("every control has a name, there is one h1, and no heading level is skipped", async () => {
     expect(await page.evaluate(findUnnamed)).toEqual([]);
     const levels = await page.locator("h1, h2, h3").evaluateAll((all) => all.map((it) => Number(it.tagName[1])));
     expect(levels.filter((level) => level === 1)).toHaveLength(1);
     expect(levels.every((level, index) => level <= (levels[index - 1] ?? 0) + 1)).toBe(true);
   });
 
-  test("the keyboard reaches every button in the order of the page, and shows where it is", async () => {
+  test("the keyboard reaches every button in page order, and the focus is visible", async () => {
     await page.setViewportSize({ width: 1_280, height: 900 });
-    // The comment and the chat link to the board, as often as they have messages.
+    // The comment and the chat link to the board, once for each of their messages.
     const boardLinks = new Set(["fleet-default/shop", "View on the board"]);
     const stops = (await tabThrough(page, 20)).filter(({ name }) => !boardLinks.has(name)).slice(0, 13);
     expect(stops.map(({ name }) => name)).toEqual([

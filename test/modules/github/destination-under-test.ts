@@ -17,10 +17,10 @@ export const neverAborted = new AbortController().signal;
 /** The token's user, who is the author of our comments and statuses. */
 export const botLogin = "ada";
 
-/** A destination's surroundings: a simulated GitHub behind a real Octokit, and the memory of one process. */
+/** A destination's environment: a simulated GitHub behind a real Octokit, and the memory of one process. */
 export interface DestinationUnderTest {
   readonly github: GitHubUnderTest;
-  /** Forgets what the process knew of every slot. */
+  /** Clears the process's memory of every slot. */
   restart(): void;
   io(
     fields?: Partial<Omit<DestinationIo, "host">> & { github?: () => Promise<Octokit>; login?: string },
@@ -28,7 +28,7 @@ export interface DestinationUnderTest {
   close(): Promise<void>;
 }
 
-/** `asApp`: as the installed App, who alone may write check runs; else as a user with a token. */
+/** With `asApp`, acts as the installed App, which is required to write check runs. Otherwise acts as a user with a token. */
 export async function destinationUnderTest({ asApp = false } = {}): Promise<DestinationUnderTest> {
   const github = await gitHubUnderTest();
   const octokit = asApp ? appOctokit(github) : github.octokit();

@@ -74,7 +74,7 @@ function shown(): string[][] {
 }
 
 describe("two GitRepos of one repository share one comment, with a row each", () => {
-  test("one after the other, whichever edits it", async () => {
+  test("one after the other, regardless of which edits it", async () => {
     await sendReport(gitRepo("shop"));
     const pay = gitRepo("pay", "GitRepoFailed");
     await sendReport(pay);
@@ -83,7 +83,7 @@ describe("two GitRepos of one repository share one comment, with a row each", ()
     expect(shown()).toEqual([["fleet-default/pay ✅ Deployed", "fleet-default/shop ✅ Deployed"]]);
   });
 
-  test("both at once: none makes a comment of its own, and none undoes the other's row", async () => {
+  test("both at once: neither creates its own comment, and neither reverts the other's row", async () => {
     const both = [gitRepo("shop"), gitRepo("pay")];
     for (const { stream, message } of both) {
       changeStream(stream, { queue: [message] });

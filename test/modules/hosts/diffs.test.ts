@@ -50,7 +50,7 @@ test.each([
   ["github", "a commit", JSON.stringify({ parents: [], files: [{ filename: "a", patch: "@@ -1 +1 @@\n-1\n+2" }] }), itsDiff],
   ["github", "a commit without a list of files", JSON.stringify({ parents: [] }), null],
   ["github", "an answer that breaks off", '{"parents": [], "files": [', { kind: "lost" }],
-] as const)("%s is asked once, and answers with %s", async (name, _, body, expected) => {
+] as const)("%s gets one request, and responds with %s", async (name, _, body, expected) => {
   let requests = 0;
   const face = await startHttpFace(async ({ url = "" }, response) => {
     const isDiff = url.includes(sha);
@@ -65,7 +65,7 @@ test.each([
   expect({ answer, requests }).toMatchObject({ answer: expected, requests: 1 });
 });
 
-test.each(["github", "gitlab", "gitea"])("an assumed %s knows no diff", async (name) => {
+test.each(["github", "gitlab", "gitea"])("an assumed %s has no diff", async (name) => {
   const written = { apiUrl: "https://git.example.com", auth: { tokenSecretRef: { name: "token", key: "token" } } };
   const host = new DryRunHosts().getHost(buildHostAccount({ [name]: written }, "fleet-default"), {
     getOwnUrls: () => expect.unreachable(),

@@ -37,7 +37,7 @@ test.each([
   [`gitea: { ${account}, commitStatus: {} }, github: { commitStatus: {} }`, "github and gitea are both set"],
   [`gitea: { ${account}, commitStatus: {} }, events: [ClusterOffline]`, "A gitea destination cannot report"],
   ["github: { commitStatus: {}, sshHost: ssh.example.com }", "GHE_SSH_HOST"],
-])("check refuses %s", async (destination, remedy) => {
+])("check rejects %s", async (destination, remedy) => {
   const { exitCode, stdout, stderr } = await runCommand(checkCommand, ["-"], file(destination));
   expect([exitCode, stdout + stderr]).toEqual([1, expect.stringContaining(remedy)]);
 });

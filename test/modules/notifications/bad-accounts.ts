@@ -1,4 +1,4 @@
-/** Bad accounts on GitHub, each with one thing wrong, as YAML: as bad-notifications.ts. */
+/** Invalid accounts on GitHub as YAML, each with one error. See bad-notifications.ts. */
 
 const head =
   "apiVersion: signalman.dev/v1alpha1\nkind: Notification\nmetadata: { name: deployments, namespace: fleet-default }\n";

@@ -1,4 +1,7 @@
-/** Bad Notifications, each with one thing wrong, as YAML. Tests freeze what `check` says of them and ask a real API server too. */
+/**
+ * Invalid Notifications as YAML, each with one error. Tests pin the output of `check` for them, and also send them to a real API
+ * server.
+ */
 
 const head = (kind: string) =>
   `apiVersion: signalman.dev/v1alpha1\nkind: ${kind}\nmetadata: { name: deployments${kind === "Notification" ? ", namespace: fleet-default" : ""} }\n`;

@@ -17,18 +17,18 @@ spec: { helmOps: {}, destinations: [{ name: chat, events: [GitRepoAdded], webhoo
 const plain = notification("{ name: history, history: {} }");
 
 describe("check", () => {
-  test("takes a history", async () => {
+  test("accepts a history", async () => {
     expect(await runCommand(checkCommand, ["-"], plain)).toMatchObject({ exitCode: 0, stdout: "" });
   });
 
-  test.each(["events: [GitRepoReady]", "when: 'true'", "unchanged: skip", "order: latest"])("refuses %s in it", (field) => {
+  test.each(["events: [GitRepoReady]", "when: 'true'", "unchanged: skip", "order: latest"])("rejects %s in it", (field) => {
     const [name] = field.split(":");
     expect(toldOf(notification(`{ name: h, ${field}, history: {} }`))).toContain(
       `UnusedField spec.destinations[1].${name}: A history destination receives every event in order, so it does not support ${name}. Remove it`,
     );
   });
 
-  test("says how to write it if the braces are missing", () => {
+  test("shows the correct syntax if the braces are missing", () => {
     expect(toldOf(notification("{ name: h, history: }"))).toContain("{}");
   });
 });
@@ -51,7 +51,7 @@ describe("of two Notifications", () => {
     return { writers: rules.filter((it) => it.destination === "history").map((it) => it.notification.name), problems };
   };
 
-  test("one writes the history of a GitRepo, and the other is told so", () => {
+  test("one writes the history of a GitRepo, and the other reports the conflict", () => {
     const { writers, problems } = rulesOf("shop");
     expect(writers).toEqual(["first"]);
     expect(problems).toMatchObject([
@@ -76,7 +76,7 @@ test.each(historyEvents.filter((it) => it !== "GitRepoRemoved"))("render shows t
   expect(stdout).toMatch(/"rollouts":\[\{"commit":"[0-9a-f]{40}"/);
 });
 
-test("send writes no history, and says why", async () => {
+test("send writes no history, and explains why", async () => {
   const { exitCode, stdout, stderr } = await runCommand(
     sendCommand,
     ["-", "--event", "GitRepoReady", "--destination", "history"],

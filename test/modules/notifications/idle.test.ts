@@ -80,7 +80,7 @@ describe("a field in a filter", () => {
     expect(await ofFilter(when, events)).toEqual([]);
   });
 
-  test("a pager filters only failures, and is not told to list events that it cannot take", async () => {
+  test("a pager filters only failures, and is not advised to list events that it does not support", async () => {
     const webhook = { preset: "pagerduty", url };
     expect(await warningsOf(hook({ webhook, when: 'rollout.failure.kind == "job"' }))).toEqual([]);
     expect(await warningsOf(hook({ webhook, when: lisbon }))).toEqual([expect.not.stringContaining("BundleFailed")]);
@@ -92,7 +92,7 @@ describe("a field in a filter", () => {
     expect(await warningsOf(hook({ ...fields, when: "cluster != null" }))).toEqual([]);
   });
 
-  test("an override is told if its events break the inherited filter, without that filter's text", async () => {
+  test("an override gets a warning if its events break the inherited filter, without that filter's text", async () => {
     const under = (when: string) =>
       warningsOf(hook({ events: ["GitRepoReady"] }), hook({ when, events: ["BundleFailed"], webhook: { url } }));
     expect(await under(lisbon)).toEqual([expect.stringMatching(/^(?!.*lisbon).*\.events: .*no cluster/)]);
@@ -167,11 +167,11 @@ describe("a template", () => {
     ["commitStatus.description", { github: { commitStatus: { description: field } } }],
     ["deployment.environment", { github: { deployment: { environment: field } } }],
     ["pullRequestComment.body", { github: { pullRequestComment: { body: "${pullRequest.title}" } } }],
-  ])("%s is one", async (path, fields) => {
+  ])("%s is checked as a template", async (path, fields) => {
     expect(await warningsOf(hook(fields))).toEqual(saying(path));
   });
 
-  test("a stage's events make the spec's body right, unless the stage has its own body", async () => {
+  test("a stage's events remove the warning about the spec's body, unless the stage has its own body", async () => {
     const spec = hook({ webhook: template(field) });
     expect(await warningsOf({ ...spec, ...inProd({ events: mixed }) })).toEqual([]);
     expect(await warningsOf({ ...spec, ...inProd({ events: mixed, webhook: { body: "a" } }) })).toEqual(
@@ -179,7 +179,7 @@ describe("a template", () => {
     );
   });
 
-  test("an override's own body is judged by the inherited events, and an inherited body is not judged", async () => {
+  test("an override's own body is checked against the inherited events, and an inherited body is not checked", async () => {
     const above = hook({ events: mixed, webhook: template(field) });
     expect(await warningsOf(hook({ events: ["GitRepoReady"] }), above)).toEqual([]);
     expect(await warningsOf(hook({ webhook: { body: "{{bundle.name}} {{app.name}}" } }), above)).toEqual(saying("app is always"));

@@ -64,7 +64,7 @@ class Editor {
   }
 }
 
-/** The rules, the conflicts that the verdicts have noted, the rules that the streams follow, and the statuses. */
+/** The rules, the recorded conflicts, the rules that the streams use, and the statuses. */
 function summarize(player: LookingAhead, uids: readonly string[]) {
   const { notifications, inventory, delivery } = player.state;
   const streams = [...delivery.streams.values()].filter((it) => it.orphanedFor === "" && it.identity.subject === "");
@@ -93,7 +93,7 @@ function restart(player: LookingAhead, { objects }: Editor): LookingAhead {
   return fresh;
 }
 
-test.each([1, 2, 3])("random edits give the same results as judging all GitRepos again (seed %i)", (seed) => {
+test.each([1, 2, 3])("random edits give the same results as evaluating all GitRepos again (seed %i)", (seed) => {
   const [dice, editor, player, thorough] = [new Dice(seed), new Editor(), new LookingAhead(), new LookingAhead()];
   for (const it of [player, thorough]) it.restart(...fleet);
   for (let round = 1; round <= 30; round += 1) {
@@ -105,7 +105,7 @@ test.each([1, 2, 3])("random edits give the same results as judging all GitRepos
     const uids = [...editor.objects.keys()];
     const summary = summarize(player, uids);
     expect(summary, `round ${round}`).toEqual(summarize(thorough, uids));
-    // Which streams exist depends on the past.
+    // Which streams exist depends on the earlier edits.
     if (round % 10 === 0) expect(summary).toEqual({ ...summarize(restart(player, editor), uids), streams: summary.streams });
     const { levels } = player.state.notifications.resolution;
     for (const gitRepo of player.state.inventory.gitRepos())

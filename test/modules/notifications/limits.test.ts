@@ -25,7 +25,7 @@ test("check gives one error for a limit, and compares nothing", async () => {
   expect(stdout).toMatch(/^-:101:.*spec\.gitRepos.*Set different gitRepos in each.*TooMany/);
 });
 
-test("run rejects only the newcomer, in its own namespace, and takes it when there is room", () => {
+test("run rejects only the new Notification, in its own namespace, and accepts it once it is within the limit", () => {
   const player = new LookingAhead();
   const codesOf = (name: string) => player.reportOn(name)?.problems.map((it) => it.code);
   const moved = { ...forShop, gitRepos: { names: ["pay"] } };
@@ -47,7 +47,7 @@ test("run rejects only the newcomer, in its own namespace, and takes it when the
   expect(["team-a/a", "team-a/b"].map(codesOf)).toEqual([[], ["TooMany"]]);
 });
 
-test("after a restart, all that were in effect stay so, also above the limit", () => {
+test("after a restart, all Notifications that were in effect stay in effect, even above the limit", () => {
   const status = (uid: string) => ({ lastValid: { uid, generation: 0, spec: JSON.stringify(forShop) } });
   const former = range(60).map((it) => ({ ...objectOf(`o${it}`, forShop), status: status(`o${it}`) }));
   const chosen = selectEffectiveSpecs(
@@ -56,7 +56,7 @@ test("after a restart, all that were in effect stay so, also above the limit", (
   expect(chosen.filter((it) => it.notification === null).map((it) => it.identity.name)).toEqual(["a"]);
 });
 
-test("the youngest Notification of a full namespace is rejected", () => {
+test("the newest Notification of a full namespace is rejected", () => {
   const make = (namespace: string, age: number): Notification => ({
     identity: { kind: "Notification", namespace, name: `n${age}` },
     generation: 1,

@@ -9,7 +9,7 @@ const spec = { overrides: "hook-pay", destinations };
 test.each([
   ["hook", /spec\.overrides: "hook-pay" is this Notification's own name.*NothingToOverride/],
   ["hook-pay", /^$/],
-])("check of a Notification that overrides its own name, beside the ClusterNotification %s", async (name, output) => {
+])("check of a Notification that overrides its own name, together with the ClusterNotification %s", async (name, output) => {
   const objects = [
     { kind: "ClusterNotification", metadata: { name }, spec: { destinations } },
     { kind: "Notification", metadata: { name: "hook-pay", namespace: "fleet-default" }, spec },

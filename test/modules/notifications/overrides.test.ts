@@ -8,7 +8,7 @@ import { renderCommand } from "../../../src/commands/render.ts";
 import { replayCommand } from "../../../src/commands/replay.ts";
 import { runCommand } from "../../repository/docs/run-command.ts";
 
-// Overrides as people write them, through the commands.
+// Tests overrides as users write them, by running the commands.
 
 const typed = (name: string) => readFileSync(join(import.meta.dirname, "typed", `${name}.yaml`), "utf8");
 const renamed = (text: string) =>
@@ -36,7 +36,7 @@ writeFileSync(
 describe.each([
   ["the default's name", String],
   ["its own name", renamed],
-])("an override of one GitRepo with %s leaves the clusters alone", (_, named) => {
+])("an override of one GitRepo with %s does not affect the clusters", (_, named) => {
   const fewer = typed("override-silences-clusters");
   test.each([
     ["if there is none", typed("control"), ["GitRepoReady /all with token"]],
@@ -101,7 +101,7 @@ test.each([
   expect([exitCode, linesOf(stdout)]).toEqual([code, said.map((it) => expect.stringMatching(it))]);
 });
 
-test("render tries a Notification that two files have in both forms", async () => {
+test("render renders both versions of a Notification that is in two files", async () => {
   const args = ["test/modules/notifications/typed/control.yaml", "-", "--event", "GitRepoReady", "--output", "json"];
   const { stdout } = await runCommand(renderCommand, args, typed("control").replace("/all", "/other"));
   expect(requestsIn(stdout).toSorted()).toEqual(["GitRepoReady /all with token", "GitRepoReady /other with token"]);

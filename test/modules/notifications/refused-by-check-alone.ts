@@ -1,7 +1,7 @@
 const override = "it may override a ClusterNotification, which the schema of one object cannot see";
 const cel = "a schema cannot read an expression in a text";
 const handlebars = "a schema cannot read Handlebars";
-/** The cases that `check` refuses and the API server accepts, by title, with the reason. Verified by test/e2e/crds.test.ts. */
+/** The cases that `check` rejects and the API server accepts, by title, with the reason. Verified by test/e2e/crds.test.ts. */
 export const refusedByCheckAlone: Readonly<Record<string, string>> = {
   "a ClusterNotification in a namespace": "the server takes the namespace of a cluster-scoped object away",
   "an empty spec": "every field of an override is optional",

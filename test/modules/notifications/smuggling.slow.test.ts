@@ -110,14 +110,14 @@ async function requestsWith(text: string): ReturnType<typeof requestsOf> {
   return requests;
 }
 
-/** The names of the fields of a JSON value, all the way down. */
+/** The field names of a JSON value, recursively. */
 function shapeOf(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(shapeOf);
   if (typeof value !== "object" || value === null) return typeof value;
   return Object.fromEntries(Object.entries(value).map(([name, it]) => [name, shapeOf(it)]));
 }
 
-test.each(hostile)("no text smuggles %s", async (_, text) => {
+test.each(hostile)("no text can inject %s", async (_, text) => {
   const [plain, sent] = [await requestsWith("plain"), await requestsWith(text)];
   for (const [destination, requests] of sent) {
     const expected = plain.get(destination) ?? [];
@@ -160,9 +160,9 @@ async function commentOf(text: string, destination = "pr"): Promise<string> {
   return (JSON.parse(request?.body ?? "") as { body: string }).body;
 }
 
-test.each(hostile)("no text smuggles %s into a comment", async (_, text) => {
+test.each(hostile)("no text can inject %s into a comment", async (_, text) => {
   for (const destination of ["pr", "told"]) {
-    // An error of several lines is also shown whole, in a folded block.
+    // A multi-line error is also shown in full, in a collapsed block.
     const models = [await commentOf("plain", destination), await commentOf("two\nlines", destination)];
     expect(models.map(structureOf)).toContainEqual(structureOf(await commentOf(text, destination)));
   }
@@ -176,7 +176,7 @@ async function fieldsOf(destination: string, { text, field }: { text: string; fi
   );
 }
 
-test.each(hostile)("no text smuggles %s into the page of a check run", async (_, text) => {
+test.each(hostile)("no text can inject %s into the page of a check run", async (_, text) => {
   const [page = "", ...others] = await fieldsOf("check", { text, field: "summary" });
   const [model = ""] = await fieldsOf("check", { text: "plain", field: "summary" });
   expect(others).toEqual([]);
@@ -185,7 +185,7 @@ test.each(hostile)("no text smuggles %s into the page of a check run", async (_,
 });
 
 test.each(hostile)(
-  "no text smuggles %s into what GitHub shows in one line: titles, descriptions, environments",
+  "no text can inject %s into what GitHub shows in one line: titles, descriptions, environments",
   async (_, text) => {
     const fields = [
       ["own", "description"],

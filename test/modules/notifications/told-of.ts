@@ -11,7 +11,7 @@ export function problemsOf(yaml: string): readonly Problem[] {
   return resolveRules([parsed.notification]).problems.map((it) => it.problem);
 }
 
-/** `code path: message`, one line a problem. */
+/** `code path: message`, one line for each problem. */
 export function toldOf(yaml: string): string {
   return problemsOf(yaml)
     .map((it) => `${it.code} ${formatProblem(it)}`)

@@ -8,7 +8,7 @@ import { runCommand } from "../../repository/docs/run-command.ts";
 import { type SendStage, startSendStage } from "../../support/samples/send-stage.ts";
 import { clusterNotification, gitRepo, notification } from "./make-notification.ts";
 
-// What people type into a Notification, and what they are told.
+// What users type into a Notification, and the errors and warnings that they get.
 
 const slack = "webhook: { preset: slack, urlSecretRef: { name: slack, key: url } }";
 
@@ -46,7 +46,7 @@ test.each([
   [['when: !(stage == "dev")'], /^-:8:13: YAML reads "!" as a tag/],
   [["webhook:", "  preset: slack-api", "  channel: #deploys"], /^-:10:18: "#" starts a comment.*Quote the value/],
   [["webhook: { preset: slack, url: { name: slack, key: url } }"], /use urlSecretRef instead of url/],
-])("%j is refused, with the remedy", async (lines, remedy) => {
+])("%j is rejected, with the remedy", async (lines, remedy) => {
   expect(await checked(lines)).toEqual({ exitCode: 1, said: [expect.stringMatching(remedy)] });
 });
 
@@ -91,7 +91,7 @@ test.each([
   expect(await checked(lines)).toEqual({ exitCode: 0, said: [] });
 });
 
-test("a stage in another letter case than its target gets a warning", async () => {
+test("a stage that differs from its target in letter case gets a warning", async () => {
   const file = `${fileOf('when: stage == "Prod"')}  targets: [{ name: prod, match: { clusterGroup: prod } }]\n`;
   expect(await runCommand(checkCommand, ["-"], file)).toMatchObject({
     exitCode: 0,
@@ -99,12 +99,12 @@ test("a stage in another letter case than its target gets a warning", async () =
   });
 });
 
-test("`render` gives the warning beside its silence", async () => {
+test("`render` prints the warning when it renders nothing", async () => {
   const file = fileOf('when: app.namespace == "payments"', "events: [GitRepoFailed]");
   expect((await runCommand(renderCommand, ["-", "--event=GitRepoFailed"], file)).stderr).toContain("List AppFailed in events");
 });
 
-test("in the cluster, a filter is judged by the events that it inherits, and stays in force", () => {
+test("in the cluster, a filter is checked against the events that it inherits, and stays in effect", () => {
   const above = clusterNotification("destinations: [{ name: chat, webhook: { url: https://example.com } }]");
   const own = notification(`destinations: [{ name: chat, when: 'app.name == "shop"' }]`);
   const resolution = resolveRules([above, own]);
@@ -133,7 +133,7 @@ describe("`send` with a URL in a Secret", () => {
     expect((await sent(stored)).paths).toEqual(["/hook"]);
   });
 
-  test("quotes around it are named", async () => {
+  test("quotes around it are reported", async () => {
     expect(await sent('"URL"')).toEqual({
       paths: [],
       stderr: expect.stringContaining("a quotation mark before its URL") as string,
@@ -145,7 +145,7 @@ describe("`send` with a URL in a Secret", () => {
     expect(paths).toEqual(["/hook?thread_id=7&wait=true"]);
   });
 
-  test("it says that a Secret in the file is not used, and does not show its value", async () => {
+  test("it reports that a Secret in the file is not used, and does not show its value", async () => {
     const secret =
       "apiVersion: v1\nkind: Secret\nmetadata: { name: slack }\nstringData: { url: http://127.0.0.1:1/from-file }\n---\n";
     const { stderr, paths } = await sent("URL", secret + fileOf());

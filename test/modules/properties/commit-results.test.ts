@@ -73,7 +73,7 @@ describe("once a commit runs, the statuses of the other commits are correct, on 
   });
 });
 
-test("the journal's tip changes no result, whatever steps Fleet takes and whichever messages arrive", () => {
+test("the journal's tip changes no result, regardless of Fleet's steps and of which messages arrive", () => {
   const longWalks = fc.array(walks, { minLength: 3, maxLength: 5 }).map((it) => it.flat());
   let savedCount = 0;
   const property = fc.property(randomHistories, longWalks, (history, walk) => {

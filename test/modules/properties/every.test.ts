@@ -10,7 +10,7 @@ import { sampleRollout, sampleRule } from "../../support/samples/rollout.ts";
 import { streamPlayer } from "../../support/samples/stream-player.ts";
 import { randomHistories } from "./random-history.ts";
 
-/** A sequence of states that Fleet shows. `isUp`: the receiver answers at that step. */
+/** A sequence of states that Fleet shows. `isUp`: the receiver is reachable at that step. */
 const looks = fc.array(
   fc.record({
     place: fc.nat(),
@@ -40,7 +40,7 @@ function knowledgeOf(history: readonly CommitNode[]): CommitGraph {
   };
 }
 
-/** All that a webhook under `every` got in the end. */
+/** All messages that a webhook under `every` eventually received. */
 function receivedMessages(history: readonly CommitNode[], shown: readonly Look[]): readonly Message[] {
   const { look, answer, rule } = streamPlayer("webhook", knowledgeOf(history));
   rule(sampleRule("webhook", { order: "every", events }));

@@ -4,10 +4,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { RandomCommit } from "./random-history.ts";
 
-/** git's own words for a relation, asked without any of our code. */
+/** The relation between two commits according to git, determined without any of our code. */
 export type GitRelation = "same" | "ahead" | "behind" | "diverged";
 
-/** A bare repository for many random histories: what real git says of each. `remove` takes it away. */
+/** A bare repository for many random histories, which are queried with real git. `remove` deletes it. */
 export class GitGraphs {
   readonly #directory = mkdtempSync(join(tmpdir(), "signalman-git-graphs-"));
 
@@ -22,7 +22,7 @@ export class GitGraphs {
   /** Writes a history. Queries use the history's commit names, which are mapped to git's SHAs. */
   write(history: readonly RandomCommit[]): GitGraph {
     const marks = join(this.#directory, "marks");
-    // A pack for each history is written in half the time that a file for each object takes.
+    // Writing one pack for each history takes half as long as writing one file for each object.
     const asPack = ["-c", "fastimport.unpackLimit=0"];
     this.#git([...asPack, "fast-import", "--quiet", "--force", `--export-marks=${marks}`], history.map(asImported).join(""));
     const lines = readFileSync(marks, "utf8").trim().split("\n");
@@ -57,7 +57,7 @@ export class GitGraph {
     return this.#isAncestor(head, base) ? "behind" : "diverged";
   }
 
-  /** By `git rev-list`: what head has and base has not; with base "" all that head has. */
+  /** By `git rev-list`: the commits in head that are not in base. If base is "", all commits in head. */
   range({ base, head }: { base: string; head: string }): readonly string[] {
     const excluded = base === "" ? [] : [`^${this.#sha(base)}`];
     const listed = this.#git(["rev-list", this.#sha(head), ...excluded]).split("\n");

@@ -10,7 +10,7 @@ import { assignImpacts } from "../../../src/core/pull-requests/impacts.ts";
 import { applySuccess, applyRevertsAndReturns } from "../../../src/core/pull-requests/transitions.ts";
 import { brokenInvariants } from "../../support/samples/ledger-invariants.ts";
 
-// Pull requests set the same few values again and again, and Fleet jumps between their commits. The truth is in the values.
+// Pull requests set the same few values repeatedly, and Fleet jumps between their commits. The values are the ground truth.
 
 type Values = readonly number[];
 
@@ -46,7 +46,7 @@ interface Visit {
   readonly keepsTold?: boolean;
 }
 
-/** Takes the ledger to a commit and its outcome, and through the store. */
+/** Advances the ledger to a commit and its outcome, then stores and restores it. */
 function played(
   ledger: Ledger,
   history: readonly Values[],
@@ -85,7 +85,7 @@ function bringsExactRevert(history: readonly Values[], number: number, { from, a
 
 type State = Ledger["entries"][number]["state"] | undefined;
 
-/** The truth about a pull request whose commit has arrived, but whose values later commits have edited. */
+/** The ground truth about a pull request whose commit has arrived, but whose values later commits have edited. */
 interface Edited {
   /** Each value that the pull request set is again what it was before. */
   readonly isUndone: boolean;
@@ -104,7 +104,7 @@ function expectWordOfEdited(was: State, is: State, { isUndone, isTakenBack, hasR
   else if (former !== "deployed" && !(hasRun && is?.changedSince)) expect(["changed", "reverted", "unconfirmed"]).toContain(word);
 }
 
-test("after each success, every word agrees with the values that run", () => {
+test("after each success, every status agrees with the running values", () => {
   const walks = fc.array(fc.record({ place: fc.nat(), isReady: fc.boolean() }), { minLength: 1, maxLength: 8 });
   const seen = new Set<string>();
   const property = fc.property(histories, walks, (history, walk) => {
@@ -120,7 +120,7 @@ test("after each success, every word agrees with the values that run", () => {
         const isLike = (commit: number) => keys.every((key) => history[at]![key] === history[commit]![key]);
         seen.add(`${is?.status}`);
         if (number <= at && isLike(number)) ran.add(number);
-        // A change whose values an older commit has too can be there without its own commit.
+        // If an older commit has the same values as a change, the change can be present without its own commit.
         const hasTwin = history.slice(0, number).some((values) => keys.every((key) => values[key] === history[number]![key]));
         if (hasTwin && is !== undefined && walk.some((it) => it.place % history.length < number)) continue;
         const isTakenBack =
@@ -136,7 +136,7 @@ test("after each success, every word agrees with the values that run", () => {
   expect([...seen].sort()).toEqual(["changed", "deployed", "reverted", "rolledBack", "unconfirmed", "undefined"]);
 });
 
-test("an undoing is noticed for 30 landings and for seven days, and a ledger stays small", () => {
+test("an undone change is detected for 30 landings and for seven days, and a ledger stays small", () => {
   const wordAfter = (later: number, pauseMs: number) => {
     const history = [[0, 0], ...Array.from({ length: later + 1 }, (_, index) => [1, index]), [0, later]];
     const last = history.length - 1;
@@ -167,7 +167,7 @@ test.each([
   expect([together, later].map((it) => it.entries[1]?.state.status)).toEqual(["unchanged", word]);
 });
 
-test("a change that ran for over seven days is still reported as rolled back, and is forgotten later", () => {
+test("a change that ran for over seven days is still reported as rolled back, and is dropped later", () => {
   const history = [[0], [1]];
   const ran = played(start, history, { at: 1, isReady: true, ms: 0 });
   const back = played(ran, history, { at: 0, isReady: true, ms: 2 * tracedMs, keepsTold: false });
@@ -175,7 +175,7 @@ test("a change that ran for over seven days is still reported as rolled back, an
   expect(trimLedger(back, { now: 4 * tracedMs, reportedVersion: back.version, keepsReported: false }).entries).toEqual([]);
 });
 
-test("entries that were cut or edited by hand are refused, and do not throw", () => {
+test("entries that were truncated or edited by hand are rejected, and do not throw", () => {
   const stored = storeLedger(played(start, [[0], [1]], { at: 1, isReady: true, ms: 0 })) as { entries: string };
   const texts = [stored.entries, stored.entries.slice(0, 20), "[]"];
   expect(texts.map((entries) => storedLedger.safeParse({ ...stored, entries }).success)).toEqual([true, false, false]);

@@ -22,7 +22,7 @@ import { attemptOf, neverAborted } from "../github/destination-under-test.ts";
 import { hostThrough } from "../github/host-of.ts";
 import type { GitHubRepository } from "../../../src/hosts/github/github-host.ts";
 
-/** A stream's messages: the commit's index in a linear history, the outcome, and which request loses its answer. */
+/** A stream's messages: the commit's index in a linear history, the outcome, and which request loses its response. */
 const walks = fc.array(
   fc.record({
     place: fc.nat({ max: 5 }),
@@ -80,7 +80,7 @@ function messagesOf(walk: readonly Step[]): readonly PlannedMessage[] {
   });
 }
 
-/** Tries each message until it is delivered; an answer that is lost is followed by another try, sometimes of another process. */
+/** Tries each message until it is delivered. A lost response is followed by a retry, sometimes from another process. */
 async function deliver(
   walk: readonly Step[],
   { destination, config }: { destination: Destination<never>; config: Attempt["config"] },
@@ -105,7 +105,7 @@ async function deliver(
 interface Way {
   readonly slots: SlotMemories;
   readonly nowMs?: number;
-  /** Which request loses its answer. */
+  /** Which request loses its response. */
   readonly lost: number | null;
   readonly ledger?: Ledger;
 }
@@ -156,7 +156,10 @@ function expectedRuns(walk: readonly Step[]): readonly string[] {
   return [...shown].map(([sha, state]) => `${sha} ${state}`).toSorted();
 }
 
-/** The same of deployments, oldest first: a rollout has one, what does not run any more is inactive, and only the last one may be pending. */
+/**
+ * The reference implementation for deployments, oldest first: each rollout has one, those that no longer run are inactive, and
+ * only the last one may be pending.
+ */
 function expectedDeployments(walk: readonly Step[]): readonly string[] {
   const made: { sha: string; epoch: number; state: string }[] = [];
   const close = (sha: string, state: string) => {
@@ -188,8 +191,8 @@ function expectedDeployments(walk: readonly Step[]): readonly string[] {
   return made.map(({ sha, state }) => `${sha} ${state}`);
 }
 
-describe("what GitHub shows at the end of a random walk over commits, some answers lost", () => {
-  test("one check run on each commit, which says what became of it", async () => {
+describe("what GitHub shows at the end of a random walk over commits, with some responses lost", () => {
+  test("one check run on each commit, which shows its outcome", async () => {
     const property = fc.asyncProperty(walks, async (walk) => {
       const gitHub = await deliver(walk, {
         destination: checkRunDestination,
@@ -201,7 +204,7 @@ describe("what GitHub shows at the end of a random walk over commits, some answe
     await fc.assert(property, { numRuns: 200 });
   });
 
-  test("one deployment for each rollout, and the last one is what runs", async () => {
+  test("one deployment for each rollout, and the last one is for the running commit", async () => {
     const config = hostKinds.deployment.config({});
     const property = fc.asyncProperty(walks, async (walk) => {
       const gitHub = await deliver(walk, { destination: deploymentDestination, config });
@@ -220,7 +223,7 @@ describe("what GitHub shows at the end of a random walk over commits, some answe
   });
 });
 
-test("a workflow gets each message with the documented payload, and a repetition has the same id", async () => {
+test("a workflow gets each message with the documented payload, and a duplicate has the same id", async () => {
   const message = fc.record({ event: fc.constantFrom("GitRepoReady", "GitRepoFailed", "GitRepoRolledBack"), sequence: fc.nat() });
   const property = fc.asyncProperty(message, fc.option(fc.constant(0)), async ({ event, sequence }, lost) => {
     const said = { ...createSampleMessage(event), sequence };

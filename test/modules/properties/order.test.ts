@@ -10,7 +10,7 @@ import type { CommitNode } from "../../../src/core/git/relation.ts";
 import { createSampleMessage } from "../../../src/core/message/sample-message.ts";
 import { randomHistories } from "./random-history.ts";
 
-/** A commit that Fleet shows, and the outcome if it is sent. `refused`: it did not arrive, but the sender need not know. */
+/** A commit that Fleet shows, and the outcome if it is sent. `refused`: it did not arrive, but the sender may not detect that. */
 const show = fc.record({
   position: fc.nat(),
   isWanted: fc.boolean(),
@@ -18,7 +18,7 @@ const show = fc.record({
 });
 type Show = typeof show extends fc.Arbitrary<infer T> ? T : never;
 
-/** A message that the receiver may have got. The twin keeps all of them, in sending order. */
+/** A message that the receiver may have received. The reference model keeps all of them, in sending order. */
 interface Sent {
   readonly commit: string;
   readonly relation: string;

@@ -24,7 +24,7 @@ type Walk = typeof walks extends fc.Arbitrary<infer T> ? T : never;
 /** The commits that `git rev-list` lists for a commit. */
 type Contents = (sha: string) => ReadonlySet<string>;
 
-/** git is asked once for each commit, which takes longer than many walks. */
+/** git is queried only once for each commit, because that takes longer than many walks. */
 function contentsOf(history: readonly RandomCommit[]): Contents {
   const git = graphs.write(history);
   const known = new Map<string, ReadonlySet<string>>();
@@ -55,7 +55,7 @@ function shownStates(
   world.commits.add(commits);
   const landing = (sha: string) =>
     sampleLanding({ number: Number(sha.slice(1)) + 1, mergeCommit: sha, headSha: `${sha}'s`, title: "", url: "" });
-  // The commits of a walk lie on one line, so a range is empty or begins at its base.
+  // The commits of a walk form one chain, so a range is empty or begins at its base.
   world.landings = (base, head) => {
     const shas = base === "" ? [head] : [...within(head)].filter((it) => !within(base).has(it));
     return { landings: shas.map(landing), root: shas.length === 0 ? head : base };
@@ -74,7 +74,7 @@ describe("the final states of pull requests, on random histories", () => {
   test("those in the running commit are deployed, and those of newer commits are rolled back", () => {
     const histories = fc.sample(randomHistories, { numRuns: 12, seed: 1 }).toSorted((one, other) => one.length - other.length);
     const known = histories.map((history) => ({ history, within: contentsOf(history) }));
-    // A failure is shown with the smallest one that has it.
+    // A failure is reported with the smallest history that reproduces it.
     const any = fc.nat(known.length - 1).map((index) => known[index]!);
     const property = fc.property(any, walks, ({ history, within }, walk) => {
       const line = lineOf(history, within);

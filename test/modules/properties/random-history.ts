@@ -1,7 +1,9 @@
 import fc from "fast-check";
 import type { CommitNode } from "../../../src/core/git/relation.ts";
 
-/** A commit of a random history. `content` is what its tree holds: two commits of the same content are a change and its revert. */
+/**
+ * A commit of a random history. `content` is its tree's content: two commits with the same content are a change and its revert.
+ */
 export interface RandomCommit extends CommitNode {
   readonly content: number;
 }

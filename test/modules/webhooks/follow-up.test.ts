@@ -23,10 +23,10 @@ async function begun(written = chat): Promise<ThreadUnderTest> {
   return it;
 }
 
-describe("a compressed answer", () => {
+describe("a compressed response", () => {
   const compressed = { status: 200, headers: {}, body: "", unreadableReason: "it is in Brotli" };
 
-  test("to a first request delivers the message once, and begins no thread", async () => {
+  test("to a first request delivers the message once, and starts no thread", async () => {
     const it = new ThreadUnderTest(chat);
     it.answers.push(compressed);
     expect(await it.look("a", "deploying")).toEqual(["POST /posts"]);
@@ -43,7 +43,7 @@ describe("a compressed answer", () => {
 });
 
 describe("per commit", () => {
-  test("later messages follow up, each request with the credentials and an id of its own; the next commit begins anew", async () => {
+  test("later messages follow up, each request with the credentials and its own id; the next commit starts a thread", async () => {
     const it = await begun();
     expect(await it.look("a", "failed")).toEqual(["PATCH /posts/1", "POST /replies"]);
     expect(await it.look("a", "ready")).toEqual(["PATCH /posts/1"]);
@@ -57,18 +57,18 @@ describe("per commit", () => {
     expect(new Set(it.requests.map(({ headers }) => headers["authorization"]))).toEqual(new Set(["Bearer hunter2-hunter2"]));
   });
 
-  test("a commit that is replaced before its outcome passes its message on", async () => {
+  test("if a commit is replaced before its outcome, the next commit takes over its message", async () => {
     const it = await begun();
     expect([await it.look("b", "deploying"), await it.look("b", "ready")]).toEqual([["PATCH /posts/1"], ["PATCH /posts/1"]]);
   });
 
-  test("a crash right after the answer continues the message", async () => {
+  test("after a crash right after the response, the same message is continued", async () => {
     const it = await begun();
     it.player.crash();
     expect(await it.look("a", "ready")).toEqual(["PATCH /posts/1"]);
   });
 
-  test("a crash between the post and its answer repeats the post, with the same id", async () => {
+  test("a crash between the post and its response repeats the post, with the same id", async () => {
     const it = new ThreadUnderTest(chat);
     for (const send of it.player.look(sampleRollout("a", "deploying"))) await it.apply(send);
     it.player.crash();
@@ -76,7 +76,7 @@ describe("per commit", () => {
     expect(it.requests[1]?.headers["webhook-id"]).toBe(it.requests[0]?.headers["webhook-id"]);
   });
 
-  test("another address never gets the values, and another body keeps them", async () => {
+  test("the stored values are never sent to another URL, and are kept if the body changes", async () => {
     const it = await begun();
     it.configure({ ...chat, format: "template", body: "{}" });
     expect(await it.look("a", "ready")).toEqual(["PATCH /posts/1"]);
@@ -85,14 +85,14 @@ describe("per commit", () => {
   });
 });
 
-describe("a follow-up that is refused", () => {
+describe("a follow-up that is rejected", () => {
   test.each([
     [json(301), undefined],
     [json(404), undefined],
     [json(410), undefined],
     [json(200, { error: "gone" }), "answer.error == 'gone'"],
     [json(403), "status == 403"],
-  ])("with %j begins a new message, if lostWhen is %s", async (answer, lostWhen) => {
+  ])("with %j starts a new message, if lostWhen is %s", async (answer, lostWhen) => {
     const it = await begun({ ...chat, deliveredWhen: "has(answer.id)", followUp: { lostWhen, requests: [edit, reply] } });
     it.answers.push(answer);
     expect([await it.look("a", "failed"), await it.look("a", "ready")]).toEqual([
@@ -111,7 +111,7 @@ describe("a follow-up that is refused", () => {
     });
   });
 
-  test("for the moment is repeated with those before it", async () => {
+  test("temporarily is retried, together with the requests before it", async () => {
     const it = await begun();
     it.answers.push(json(200), json(503));
     expect(await it.look("a", "failed")).toEqual(await it.look("a", "failed"));
@@ -143,7 +143,7 @@ describe("the next edit waits a minute for one that may still arrive", () => {
 });
 
 describe("per failure", () => {
-  test("only a failure begins, every message until its end follows up, and the next failure begins anew", async () => {
+  test("only a failure starts a thread, messages follow up until recovery, and the next failure starts a new one", async () => {
     const it = new ThreadUnderTest(issue);
     expect([await it.look("a", "deploying"), await it.look("a", "ready")]).toEqual([[], []]);
     expect(await it.look("b", "failed")).toEqual(["POST /posts"]);
@@ -152,7 +152,7 @@ describe("per failure", () => {
     expect(await it.look("d", "failed")).toEqual(["POST /posts"]);
   });
 
-  test("a recovery opens nothing in place of a lost issue, and says so", async () => {
+  test("a recovery does not open a replacement for a lost issue, and reports this", async () => {
     const it = new ThreadUnderTest(issue);
     await it.look("a", "failed");
     it.answers.push(json(404));
@@ -160,17 +160,20 @@ describe("per failure", () => {
     expect(it.outcomes.at(-1)).toEqual({ kind: "delivered", remark: expect.stringContaining("no longer has") as string });
   });
 
-  test.each(["after", "before"])("a failure that ends unreported %s its answer has come is over", async (when) => {
-    const it = new ThreadUnderTest(issue, { events: new Set(["GitRepoFailed"]) });
-    const sends = it.player.look(sampleRollout("a", "failed"));
-    if (when === "after") await it.perform(sends);
-    await it.look("b", "ready");
-    if (when === "before") await it.perform(sends);
-    expect(await it.look("c", "failed")).toEqual(["POST /posts"]);
-  });
+  test.each(["after", "before"])(
+    "an unreported recovery %s the failure's response arrives still closes the thread",
+    async (when) => {
+      const it = new ThreadUnderTest(issue, { events: new Set(["GitRepoFailed"]) });
+      const sends = it.player.look(sampleRollout("a", "failed"));
+      if (when === "after") await it.perform(sends);
+      await it.look("b", "ready");
+      if (when === "before") await it.perform(sends);
+      expect(await it.look("c", "failed")).toEqual(["POST /posts"]);
+    },
+  );
 });
 
-describe("an answer is untrusted", () => {
+describe("a response is untrusted", () => {
   test.each(["@evil.example.com", "//evil.example.com/x", "../../admin?a=b#c", '", "admin": "true', "{{commit}}"])(
     "%s stays one segment of the path and one string of the body",
     async (id) => {
@@ -193,7 +196,7 @@ describe("an answer is untrusted", () => {
     [`{"id": "${"x".repeat(201)}"}`, "has more than 200 characters"],
     [String.raw`{"id": "a\u001b[2J"}`, "contains non-printable characters"],
     ['{"id": "Bearer hunter2-hunter2"}', "contains a value from a Secret, which is never stored"],
-  ])("%s is not remembered, and the message is not repeated", async (body, fault) => {
+  ])("%s is not stored, and the message is not repeated", async (body, fault) => {
     const it = new ThreadUnderTest(chat);
     it.answers.push({ status: 200, headers: {}, body });
     await it.look("a", "deploying");

@@ -128,7 +128,7 @@ describe("the outcome of each receiver behaviour (docs/reference/webhooks.md)", 
     const againMs = delivery.clock.now() - firstMs;
     expect(againMs).toBeGreaterThanOrEqual(expected.againMs[0]);
     expect(againMs).toBeLessThanOrEqual(expected.againMs[1]);
-    // A repetition is recognised: one id, one body, one sequence.
+    // A duplicate can be recognised: it has the same id, body and sequence number.
     expect(receiver.requests).toHaveLength(expected.requests);
     const said = receiver.requests.map(({ headers, body }) => [headers["webhook-id"], headers["signalman-sequence"], body]);
     expect(new Set(said.map((it) => JSON.stringify(it))).size).toBe(1);
@@ -185,7 +185,7 @@ describe("the outcome of each receiver behaviour (docs/reference/webhooks.md)", 
   });
 });
 
-test("under `every`, a message that fails for 72 h is given up, and its Notification gets a warning", async () => {
+test("under `every`, a message that fails for 72 h is dropped, and its Notification gets a warning", async () => {
   receiver.behave({ kind: "status", status: 400 });
   await delivery.start({ hook: { url: face.url } }, "every");
   await delivery.until(() => delivery.warnings.length > 0, 80 * hourMs);

@@ -55,7 +55,7 @@ describe.each([
   });
 });
 
-test("Discord is allowed to mention that role alone", () => {
+test("Discord is allowed to mention only that role", () => {
   const body = JSON.parse(bodyOf(webhookOf("discord", { mentionGroup: "1" }), failed)) as unknown;
   expect(body).toHaveProperty("allowed_mentions", { parse: [], roles: ["1"] });
 });
@@ -66,7 +66,7 @@ test.each([
   ["slack", "S1> <!channel", "is not a valid chat ID"],
   ["discord", 123, "Put it in quotes"],
   ["teams", "oncall", "Preset teams cannot mention a group"],
-])("the preset %s refuses the group %j, and gives the remedy", async (preset, mentionGroup, remedy) => {
+])("the preset %s rejects the group %j, and gives the remedy", async (preset, mentionGroup, remedy) => {
   const { exitCode, stdout } = await runCommand(checkCommand, ["-"], fileOf({ ...webhookOf(preset), mentionGroup }));
   expect([exitCode, stdout]).toEqual([1, expect.stringContaining(remedy)]);
 });
@@ -87,7 +87,7 @@ describe("query", () => {
     ["?wait=true", "?wait=true"],
     ["?wait=false&thread_id=7", "?thread_id=7&wait=true"],
     ["?sig=a%2Fb+c", "?sig=a%2Fb+c&wait=true"],
-  ])("Discord's address with %j gets %j", (own, sent) => {
+  ])("Discord's URL with %j gets %j", (own, sent) => {
     const config = buildWebhookConfig(webhookOf("discord"), "");
     expect(setQueryParams(`https://discord.example/hook${own}`, config)).toBe(`https://discord.example/hook${sent}`);
   });
@@ -112,7 +112,7 @@ describe("the link to the board", () => {
   };
   const history = { destinations: [{ name: "history", history: {} }] };
 
-  test("needs a history of the GitRepo, under whichever target", () => {
+  test("needs a history of the GitRepo, under any target", () => {
     expect([ruleOf(webhookOf("slack"), []).boardUrl, ruleOf(webhookOf("slack"), [history]).boardUrl]).toEqual([
       undefined,
       boardUrl,

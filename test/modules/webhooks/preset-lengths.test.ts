@@ -13,7 +13,7 @@ import { appEvents } from "../../../src/core/event-schema/event-types.ts";
 import { recipe } from "../../support/samples/recipe.ts";
 import { lengthAt, receiverLimits } from "./receiver-limits.ts";
 
-/** A text that often has its full length, and often consists of what grows when it is escaped. */
+/** A text that often has the maximum length, and often consists of characters that grow when they are escaped. */
 function text(max: number, units = ["a", "a-", "_", "&", "<@", "😀", "語", '"', "word "]) {
   const length = fc.oneof(fc.constant(max), fc.integer({ min: 1, max }));
   return fc
@@ -32,7 +32,7 @@ const messages = fc
     installation: name(40),
     owner: name(63),
     target: fc.oneof(fc.constant(""), name(63)),
-    // A Bundle has a name in ASCII, and a folder one of at most 255 bytes.
+    // A Bundle's name is ASCII, and a folder's name has at most 255 bytes.
     app: fc.oneof(name(20), name(253), text(63)),
     count: fc.constantFrom(1, 3, 200, 2_000),
     version: name(128),
@@ -70,7 +70,7 @@ const messages = fc
     };
   });
 
-test.each(presetNames)("whatever the names, each request of %s fits its receiver", (preset) => {
+test.each(presetNames)("for any names, each request of %s is within its receiver's limits", (preset) => {
   const config = buildWebhookConfig({ ...recipe(preset).webhook, mentions, mentionGroup: "9".repeat(20) }, "");
   const remembered = { id: "1", ts: "1", channel: "C1", number: "1" };
   const fits = (message: Message) => {
@@ -91,7 +91,7 @@ function failureOf(names: readonly string[]): Message {
   return createSampleMessage("AppFailed", { target: "prod", apps: { commit: "", listed } });
 }
 
-test("the ends of long tags leave the first line before the verdict, the stage or the cause does", () => {
+test("in the first line, long tags are truncated before the verdict, the stage or the cause is", () => {
   const message = failureOf(["api", "worker", "gateway"]);
   expect(buildBrief(message).headline).toBe("❌ api 1.1…, worker 1.1… and gateway 1.1… failed in prod");
   expect(formatMessageSummary(message)).toMatch(/gateway 1\.1… failed in prod: .*field is immutable /);

@@ -41,7 +41,7 @@ function ruleOf({ destinations: [destination], ...spec }: RecipeSpec): Rule {
   return resolveRules([written]).getRules(gitRepo()).rules[0]!;
 }
 
-/** All requests for the messages, and the settings that decide when they are sent and what their answers mean. */
+/** All requests for the messages, and the settings that decide when they are sent and what their responses mean. */
 async function behaviourOf(spec: RecipeSpec) {
   const rule = ruleOf(spec);
   const options = {
@@ -67,7 +67,7 @@ const metadataIn = (folder: string, name: string) =>
 
 test.each(copiedNames)("the preset %s gives the same requests for apps as the recipe with its own template", async (name) => {
   const copy = copiedSpec(name);
-  // A copy's user had to add `wait=true` to the URL, and to put an address into the header.
+  // Users who copied the recipe had to add `wait=true` to the URL, and to put an address into the header.
   const { query, headers } = presets[name as PresetName].webhook;
   const [destination] = copy.destinations;
   const expected = await behaviourOf({
@@ -79,7 +79,7 @@ test.each(copiedNames)("the preset %s gives the same requests for apps as the re
   expect(metadataIn("docs/recipes", name)).toEqual(metadataIn("test/upgrade/recipes", name));
 });
 
-test.each(["discord", "discord-one-message"])("%s names this program and its version in Discord's form", async (name) => {
+test.each(["discord", "discord-one-message"])("%s names this program and its version in Discord's format", async (name) => {
   const { sent } = await behaviourOf(recipeSpec(name));
   const agents = new Set(sent.flat().map((it) => it.headers["user-agent"]));
   expect(agents).toEqual(new Set([`DiscordBot (pkg:generic/signalman, ${version})`]));
@@ -115,7 +115,7 @@ test.each(["slak", "Slack"])("`check` names the presets for %s", async (typed) =
   for (const name of presetNames) expect(stdout).toContain(name);
 });
 
-test("`check` tries a body of the user's own with the preset's events", async () => {
+test("`check` tests a user's own body with the preset's events", async () => {
   const body = `'[{{#if app.name}}{{#each pullRequests}}{{json title}}{{/each}}{{/if}}]'`;
   const text = `${readFileSync(join(root, "docs/recipes/slack.yaml"), "utf8")}        body: ${body}\n`;
   expect((await runCommand(checkCommand, ["-"], text)).stdout).toContain("For AppDeployed with two pull requests");

@@ -1,6 +1,6 @@
 import type { PresetName } from "../../../src/core/notification/presets/presets.ts";
 
-/** Slack refuses a longer `text` in an edit. Users report that it refuses blocks of about 13,000 characters. */
+/** Slack rejects a longer `text` in an edit. Users report that it rejects blocks of about 13,000 characters. */
 const slack = { text: 4_000, blocks: 12_000 };
 
 /** The receivers' limits in UTF-16 units, by the path of the field. An object counts as JSON, and "" is the whole body. */
@@ -8,9 +8,9 @@ export const receiverLimits: Record<PresetName, Record<string, number>> = {
   slack,
   "slack-api": slack,
   "slack-one-message": slack,
-  // Teams takes 28 KB, and counts two bytes for each character.
+  // Teams accepts 28 KB, and counts two bytes for each character.
   teams: { "": 14_000 },
-  // Older databases of Mattermost take no more.
+  // This is the limit of older Mattermost databases.
   mattermost: { text: 4_000 },
   "mattermost-one-message": { message: 4_000 },
   discord: { content: 2_000 },

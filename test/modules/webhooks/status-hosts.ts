@@ -1,8 +1,8 @@
 import { z } from "zod";
 import type { HttpRequest, HttpResponse } from "../../../src/http/request.ts";
 
-// Stand-ins for the status APIs of Azure DevOps and Bitbucket, after the vendors' API descriptions and the limits that other
-// clients have met. No real server has confirmed them.
+// Fakes of the status APIs of Azure DevOps and Bitbucket, based on the vendors' API descriptions and the limits that other
+// clients have hit. They have not been verified against a real server.
 
 export const credentials = { username: "deploy@example.com", token: "hunter2-hunter2" };
 const basic = `Basic ${btoa(`${credentials.username}:${credentials.token}`)}`;

@@ -32,7 +32,7 @@ class RecipeUnderTest {
   readonly host: StatusHost;
   readonly outcomes: SendOutcome[] = [];
   readonly secrets: Record<string, string> = { ...credentials };
-  /** While set, requests take effect, but their answers are lost. */
+  /** While set, requests take effect, but their responses are lost. */
   losesAnswers = false;
   readonly #repo: string;
 
@@ -121,7 +121,7 @@ describe.each([
     expect(it.shown).toEqual([deployed("a")]);
   });
 
-  test("a long wait says what it waits for", async () => {
+  test("a long wait shows what it is waiting for", async () => {
     const it = begun();
     await it.look("a", "deploying");
     it.player.wait(900_000);
@@ -129,7 +129,7 @@ describe.each([
     expect(it.shown).toEqual([`a ${pending} 1/3 clusters ready, 2 updating`]);
   });
 
-  test("a failure stays when another commit comes, and a success that breaks turns red", async () => {
+  test("a failure stays when another commit arrives, and a success that later fails turns red", async () => {
     const it = begun();
     for (const [digit, phase] of [
       ["a", "deploying"],
@@ -145,7 +145,7 @@ describe.each([
   });
 
   test.each(["latest", "every"] as const)(
-    "replaced commits are not left pending under order %s, if messages wait",
+    "replaced commits are not left pending under order %s, if messages are queued",
     async (order) => {
       const it = begun({ order });
       const slow = it.decide("a", "deploying");
@@ -162,7 +162,7 @@ describe.each([
     },
   );
 
-  test("nor after lost answers and a crash", async () => {
+  test("replaced commits are not left pending after lost responses and a crash", async () => {
     const it = begun();
     it.losesAnswers = true;
     await it.look("a", "deploying");
@@ -175,7 +175,7 @@ describe.each([
     expect(it.shown).toEqual([replaced("a", "c"), replaced("b", "c"), deployed("c")]);
   });
 
-  test("nor by a commit that changes nothing itself", async () => {
+  test("replaced commits are not left pending by a commit that changes nothing itself", async () => {
     const it = begun();
     await it.look("a", "deploying");
     await it.look("b", "ready", { changed: false });
@@ -183,7 +183,7 @@ describe.each([
     expect(it.shown).toEqual([replaced("a", "b"), deployed("b")]);
   });
 
-  test("a replaced commit that is gone does not keep the next from its status", async () => {
+  test("a replaced commit that no longer exists does not block the next commit's status", async () => {
     const it = begun();
     await it.look("a", "deploying");
     it.host.gone.add("a".repeat(40));
@@ -195,7 +195,7 @@ describe.each([
     });
   });
 
-  test("a pin back turns the newer commit red and the older one green, and going forward again is no rollback", async () => {
+  test("pinning an older commit turns it green and the newer one red, and moving forward again is not a rollback", async () => {
     const it = begun();
     const pin = (digit: string) => ({ wanted: true, gitRepo: { revision: digit.repeat(40) } });
     for (const [digit, phase] of [
@@ -224,7 +224,7 @@ describe.each([
     expect(names).toEqual(["1", "2", `2 (${"t".repeat(63)})`].map((end) => `fleet/${namespace}/${long}${end}`));
   });
 
-  test("a wrong token is not taken for a delivery", async () => {
+  test("a request with a wrong token does not count as delivered", async () => {
     const it = begun();
     it.secrets["token"] = "expired-expired";
     await it.look("a", "deploying");

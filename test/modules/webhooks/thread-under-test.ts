@@ -13,12 +13,15 @@ import { attemptWith, never } from "./webhook-under-test.ts";
 
 export const json = (status: number, body: object = {}): HttpResponse => ({ status, headers: {}, body: JSON.stringify(body) });
 
-/** One stream with the real core, store format and webhook. The receiver answers `{"id": N}`, N being the number of the request. */
+/**
+ * One stream with the real core, store format and webhook. The receiver responds with `{"id": N}`, where N is the request's
+ * number.
+ */
 export class ThreadUnderTest {
   readonly player = streamPlayer("webhook");
   readonly requests: HttpRequest[] = [];
   readonly outcomes: SendOutcome[] = [];
-  /** Other answers, for the next requests. */
+  /** Responses that replace the default for the next requests. */
   readonly answers: (HttpResponse | Error)[] = [];
 
   constructor(written: WebhookSpec, rule: Partial<Rule> = {}) {
@@ -30,7 +33,9 @@ export class ThreadUnderTest {
     this.player.rule(sampleRule("webhook", { events, config: buildWebhookConfig(written, "fleet-default"), ...rule }));
   }
 
-  /** Shows the stream a rollout, a minute after the last. Returns the requests that this causes, like "PATCH /posts/1". */
+  /**
+   * Passes a rollout to the stream, a minute after the last one. Returns the requests that this causes, like "PATCH /posts/1".
+   */
   async look(commit: string, phase: RolloutPhase): Promise<readonly string[]> {
     return await this.perform(this.player.look(sampleRollout(commit, phase)));
   }
@@ -44,7 +49,7 @@ export class ThreadUnderTest {
     return this.requests.slice(before).map(({ method, url }) => `${method} ${url.replace("https://chat.example.com", "")}`);
   }
 
-  /** Sends without telling the core the outcome. */
+  /** Sends without reporting the outcome to the core. */
   async apply({ rule: { config }, message, thread }: Send): Promise<SendOutcome> {
     const http: DestinationIo["http"] = async (request) => {
       const id = this.requests.push(request);

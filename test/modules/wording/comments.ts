@@ -42,7 +42,7 @@ const furtherComments: readonly (readonly CommentRow[])[] = [
   ),
 ];
 
-/** A comment in each of its states, and the comment that calls an author. */
+/** A comment in each of its states, and the comment that mentions an author. */
 export function commentLines(): readonly string[] {
   const all = [...Object.values(commentStates), ...furtherRows.map((it) => [stageRow("prod", it)]), ...furtherComments];
   const alarming = { marker: "---", rows: [{ ...failedRow("prod"), needsAnnouncement: true } as const] };

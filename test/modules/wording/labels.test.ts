@@ -18,7 +18,7 @@ function textsWith(kind: VerdictKind, label: string): string {
 
 test.each(Object.keys(verdictTexts) as VerdictKind[])("another label for %s changes only that label", (kind) => {
   const { label } = verdictTexts[kind];
-  // A stand-in of the same length moves no cut.
+  // A replacement of the same length does not change where texts are truncated.
   const other = "Q".padEnd(label.length, "z");
   const back = textsWith(kind, other).replaceAll(other, label).replaceAll(other.toLowerCase(), label.toLowerCase());
   expect(back).toBe(before);

@@ -56,7 +56,7 @@ const variants: readonly SampleOverrides[] = [
   { appUpdate: { ...appNews, harm: "blocked", listed: appNews.listed.map((it) => ({ ...it, bundle: "" })) } },
 ];
 
-// A record, so that the type checker asks for each new result.
+// A record, so that the type checker requires an entry for each new result.
 const commitResults: Readonly<Record<CommitResult["result"], Partial<CommitResult>>> = {
   waiting: {},
   deployed: {},
@@ -104,7 +104,7 @@ function reasonLines(code: ReasonCode): readonly string[] {
   ]);
 }
 
-/** Summaries, the first lines of the chat, and the statuses of a whole GitRepo. Each text stands once. */
+/** Summaries, the first lines of chat messages, and the statuses of a whole GitRepo. Each text appears once. */
 export function messageLines(): readonly string[] {
   const ofEvents = eventTypes.flatMap((event) =>
     variants.flatMap((it) => linesOf(createSampleMessage(event, { target: "prod", ...it }))),

@@ -21,7 +21,7 @@ const states: readonly (Pick<EntryState, "status"> & Partial<EntryState>)[] = [
   { status: "rolledBack" },
 ];
 
-/** The statuses of `scope: apps`, for a change whose apps are not known, are known, and are in a stage. */
+/** The statuses of `scope: apps`, for a change with unknown apps, with known apps, and with apps in a stage. */
 export function ownStatusLines(): readonly string[] {
   const lines = states.flatMap((state) =>
     [undefined, apps, { ...apps!, on: { stages: ["prod"], clusters: [] } }].flatMap((named) => {

@@ -10,6 +10,6 @@ test.each([
   ["comments", commentLines],
   ["messages", messageLines],
   ["own-statuses", ownStatusLines],
-])("the words are those of %s.txt", async (name, linesOf) => {
+])("the wording matches %s.txt", async (name, linesOf) => {
   await expect(`${linesOf().join("\n")}\n`, howToAccept("test/modules/wording")).toMatchFileSnapshot(`${name}.txt`);
 });

@@ -57,7 +57,7 @@ function changed(says: Says, change: (values: string) => string): Says {
   return Object.fromEntries(Object.entries(says).map(([name, values]) => [name, change(values)])) as Says;
 }
 
-/** The replica ends in that minute. */
+/** The replica stops in that minute. */
 const until = (minute: number, says: Says) => changed(says, (values) => values.replace(/x60$/, `x${minute - 1} stale`));
 
 /** The replica, or its term as the holder, begins in that minute. */
@@ -129,7 +129,7 @@ const troubles: readonly (readonly [string, readonly Series[], string])[] = [
     '{alertname="SignalmanWorkloadAccessLost"}',
   ],
   ["a GitRepo cannot be judged", replica("a", { ...holder, defects: "0x20 1x40" }), '{alertname="SignalmanDefect"}'],
-  // It is tried again every 5 min.
+  // It is retried every 5 min.
   [
     "a defect occurred before the first scrape",
     replica("a", { ...holder, defects: "1x4 2x4 3x50" }),
@@ -146,7 +146,7 @@ test("the cases cover every alert", () => {
   expect(new Set(seen)).toEqual(new Set(alertRules.map(({ alert }) => alert)));
 });
 
-test("the alert of a removed shard ends after a day", async () => {
+test("the alert of a removed shard is resolved after a day", async () => {
   const works = changed(holder, (values) => values.replace(/x60$/, "x1560"));
   const series = [...replica("a", works), ...replica("c", until(10, holder), "two")];
   expect(await promtool({ series, at: "26h", fired: [] })).toBe("");

@@ -54,7 +54,7 @@ test.each([
     ],
     50,
   ],
-])("%s: one alert fires, for as many minutes as the app is not known to be well", async (_, series, minutes) => {
+])("%s: one alert fires, for as many minutes as the app is not known to be healthy", async (_, series, minutes) => {
   const expr = 'count_over_time(ALERTS{alertstate="firing"}[59m])';
   const labels =
     '{alertname="FleetAppFailing",alertstate="firing",app="pay",gitrepo="shop",gitrepo_namespace="team",harm="down",namespace="signalman",production="true",severity="critical",stage="prod"}';
@@ -66,7 +66,7 @@ test.each([
   ["down", "FleetAppFailing", "critical", "pay is failing in prod."],
   ["blocked", "FleetAppFailing", "critical", "Fleet cannot apply commits for pay in prod."],
   ["edited", "FleetAppEdited", "warning", "pay was changed outside git in prod."],
-])("the harm %s is the alert %s with the severity %s", async (harm, name, severity, summary) => {
+])("the harm label %s fires the alert %s with the severity %s", async (harm, name, severity, summary) => {
   const labels = {
     namespace: "signalman",
     app: "pay",

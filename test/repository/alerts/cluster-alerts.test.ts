@@ -21,13 +21,13 @@ test.each([
   ["is deleted", [...dies, known("_x20 1x40", "b")], 10],
   ["stays silent through a failover", [...dies, known("_x35 1x25", "b"), south("other", "_x35 1x25", "b")], 50],
   ["is back while another is not known yet", [...dies, south("", "_x25 0x35", "b")], 15],
-])("a cluster that %s has at most one alert, for as long as it is not known to be back", async (_, series, minutes) => {
+])("a cluster that %s has at most one alert, until it is known to be online again", async (_, series, minutes) => {
   const expr = 'sum by (outage) (count_over_time(ALERTS{alertstate="firing"}[59m]))';
   const expected = { expr, eval_time: "59m", exp_samples: minutes === 0 ? [] : [{ labels: '{outage="first"}', value: minutes }] };
   expect(await testRules(rules, { input_series: series, promql_expr_test: [expected] })).toBe("");
 });
 
-test("the alerts that are critical are the troubles that page", async () => {
+test("the critical alerts are exactly the problems that page", async () => {
   const failing = failureSeverities.map((harm) => ({ series: `signalman_app_failing{harm="${harm}"}`, values: "1x20" }));
   const paging = [
     ...failureSeverities.filter((it) => problemKinds[it].pages).map((it) => `{harm="${it}"}`),

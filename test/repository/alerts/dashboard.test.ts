@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 
 /** This file checks that Prometheus can parse the queries. test/repository/deploy checks that Signalman exports their metrics. */
-test("Prometheus reads every query of the dashboard", () => {
+test("Prometheus can parse every query of the dashboard", () => {
   const file = join(import.meta.dirname, "../../../deploy/chart/files/dashboard.json");
   const { panels } = JSON.parse(readFileSync(file, "utf8")) as { panels: readonly { targets: readonly { expr: string }[] }[] };
   const queries = panels.flatMap(({ targets }) => targets.map(({ expr }) => expr.replaceAll("$__rate_interval", "1m")));

@@ -45,12 +45,12 @@ const working = ["lease_held", "streams", "apps_known"].map((it) => ({
 test.each([
   ["begins", trial, '{alertname="FleetAppFailing",namespace="signalman",app="trial"}'],
   ["ends", [...trial, ...trialEnd], ""],
-])("the guide's trial %s", async (_, set, labels) => {
+])("the guide's test alert %s", async (_, set, labels) => {
   const groups = loadedGroups([...install, ...set], {});
   expect(await testRules({ groups }, { input_series: working, promql_expr_test: [firing(labels)] })).toBe("");
 });
 
-test("a trial without the alerts of apps is refused", () => {
+test("a test alert is rejected if the app alerts are disabled", () => {
   expect(refusal({ set: trial })).toContain("Set appAlerts.enabled=true");
 });
 

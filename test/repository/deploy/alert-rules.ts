@@ -23,5 +23,5 @@ export const ruleFile = (
 
 export const alertRules = ruleFile.groups.flatMap(({ rules }) => rules);
 
-/** The chart adds only the links to the board, and the trial. */
+/** The chart adds only the links to the board, and the test alert. */
 export const appRulesPath = join(import.meta.dirname, "../../../deploy/chart/files/app-alerts.yaml");

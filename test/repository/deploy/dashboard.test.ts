@@ -27,11 +27,11 @@ test.each([
   ["sum(signalman_steams)", ["signalman_steams"]],
   ['signalman_streams{stat="failing"}', ["label stat"]],
   ["sum by (commit) (signalman_streams)", ["label commit"]],
-])("%s would be found", (expression, unknown) => {
+])("the check detects %s", (expression, unknown) => {
   expect(unknownIn(expression)).toEqual(unknown);
 });
 
-test("no panel covers another one, and each is within the 24 columns", () => {
+test("no panels overlap, and each is within the 24 columns", () => {
   for (const { gridPos: a, id } of panels) {
     expect(a.x + a.w).toBeLessThanOrEqual(24);
     const covered = panels.filter(({ gridPos: b, id: other }) => {

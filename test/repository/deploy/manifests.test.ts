@@ -19,7 +19,7 @@ interface Rule {
 
 const isRole = (manifest: Manifest) => manifest.kind === "ClusterRole" || manifest.kind === "Role";
 
-/** `group/resource` → verbs, over the roles of some files. */
+/** Maps `group/resource` to its verbs, across all roles in these files. */
 async function grants(...files: readonly string[]): Promise<Readonly<Record<string, readonly string[]>>> {
   const manifests = (await Promise.all(files.map((file) => readManifests(join(deploy, file))))).flat();
   const rules = manifests.filter(isRole).flatMap((role) => role["rules"] as readonly Rule[]);
@@ -56,7 +56,7 @@ const needed: Readonly<Record<keyof typeof resources, Readonly<Record<string, re
   kubernetesEvents: { [nameOf(resources.kubernetesEvents)]: ["create"] },
   secrets: { [nameOf(resources.secrets)]: ["get"] },
   namespaces: { [`${nameOf(resources.namespaces)} kube-system`]: ["get"] },
-  // Only `doctor` and `send` read these, with the user's own rights.
+  // Only `doctor` and `send` read these, with the user's own permissions.
   configMaps: {},
   pods: {},
   deployments: {},
@@ -72,7 +72,7 @@ describe("deploy/", () => {
     expect(await grants("signalman.yaml", "secrets-all-namespaces.yaml")).toEqual(expected);
   });
 
-  test("no tenant's role may write a status, which has the spec in effect", async () => {
+  test("no tenant role may write a status, which stores the effective spec", async () => {
     expect(Object.keys(await grants("tenant-roles.yaml")).filter((it) => /\*|\/status/.test(it))).toEqual([]);
   });
 
@@ -89,7 +89,7 @@ describe("deploy/", () => {
     expect(leases.map(({ kind, metadata }) => `${kind} ${metadata.namespace}`)).toEqual(["Role signalman"]);
   });
 
-  test("the container runs as nobody, changes nothing on its disk and has no capabilities", async () => {
+  test("the container runs as non-root, with a read-only file system and no capabilities", async () => {
     const { pod, container } = await deployment();
     expect(pod.securityContext).toMatchObject({ runAsNonRoot: true, seccompProfile: { type: "RuntimeDefault" } });
     expect(container.securityContext).toEqual({
@@ -111,16 +111,16 @@ describe("deploy/", () => {
     expect(container.env.map(({ name }) => name)).not.toContain("HOST");
   });
 
-  test("SIGTERM gets longer than the 10 s in which work is finished or abandoned", async () => {
+  test("the grace period after SIGTERM exceeds the 10 s in which work is finished or abandoned", async () => {
     const { pod } = await deployment();
     expect(pod.terminationGracePeriodSeconds).toBeGreaterThanOrEqual(20);
   });
 
-  test("the Deployment takes the image's entry point, which has Node's flags", async () => {
+  test("the Deployment uses the image's entry point, which has Node's flags", async () => {
     expect((await deployment()).container.command).toBeUndefined();
   });
 
-  test("probes and the Service name ports that the container has", async () => {
+  test("probes and the Service refer to ports that the container has", async () => {
     const { container } = await deployment();
     const ports = container.ports.map(({ name }) => name);
     for (const probe of [container.livenessProbe, container.readinessProbe, container.startupProbe]) {
@@ -131,7 +131,7 @@ describe("deploy/", () => {
     expect(ports).toContain("hooks");
   });
 
-  test("kustomization.yaml names every CRD and files that exist", async () => {
+  test("kustomization.yaml lists every CRD, and only files that exist", async () => {
     const kustomization = parse(await readFile(join(deploy, "kustomization.yaml"), "utf8")) as { resources: readonly string[] };
     const crds = (await readdir(join(deploy, "crds"))).map((file) => `crds/${file}`);
     expect(kustomization.resources.filter((file) => file.startsWith("crds/")).toSorted()).toEqual(crds.toSorted());

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { onTestFinished } from "vitest";
 import { markedYaml, readDocuments, root } from "../docs/markdown.ts";
 
-/** Prepares a folder as "With kubectl" tells a user without a clone to. It is removed when the test ends. */
+/** Prepares a folder as "With kubectl" describes for a user without a clone. It is removed when the test ends. */
 export function saveOwnOverlay(text = markedYaml("overlay")): string {
   const folder = mkdtempSync(join(tmpdir(), "signalman-overlay-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));

@@ -33,11 +33,11 @@ export interface Played {
   /** The recording's commits, the oldest first. */
   readonly commits: readonly string[];
   readonly requests: readonly ReplayedRequest[];
-  /** What the conditions of the Notifications would complain of. */
+  /** The problems that the conditions of the Notifications would report. */
   readonly problems: readonly string[];
 }
 
-/** Plays a recording to the README's install and to an example that is applied after it. Each commit is a pull request. */
+/** Replays a recording with the README's install and an example that is applied after it. Each commit is a pull request. */
 export async function playBesideInstall(example: string, story: keyof typeof stories): Promise<Played> {
   const path = join(root, `test/recordings/${stories[story]}.jsonl.gz`);
   const recording = fitted(slowed(await readRecording(path)), example);
@@ -78,7 +78,10 @@ function slowed(recording: Recording): Recording {
   return { ...recording, changes: recording.changes.map((it) => ({ ...it, ms: it.ms * 20 })) };
 }
 
-/** The recording in the pages' names: the GitRepo that the example selects, on its GitHub, with a staging and a prod cluster. */
+/**
+ * Adapts the recording to the names in the docs: the GitRepo that the example selects, on its GitHub host, with a staging and a
+ * prod cluster.
+ */
 function fitted(recording: Recording, example: string): Recording {
   const [, pattern = "shop"] = /\bnames: \["?([\w*-]+)/.exec(example) ?? [];
   const [, host = "github.com"] = /apiUrl: https:\/\/([\w.]+)/.exec(example) ?? [];

@@ -15,7 +15,7 @@ const shell = documents.flatMap((it) => it.blocks).filter(({ info }) => info.spl
 const placed = shell.map((block) => ({ ...block, place: `${block.file}:${block.line}` }));
 const { scripts } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as { scripts: Record<string, string> };
 
-describe("a block that says `sh test` is run", () => {
+describe("a block marked `sh test` is run", () => {
   const tested = placed.filter(({ info }) => info === "sh test");
 
   test("such blocks exist", () => expect(tested.length).toBeGreaterThan(1));
@@ -54,7 +54,7 @@ describe("the scripts, subcommands, flags and paths in commands exist", () => {
     ["bin/signalman replay f --comits x", ["replay has no flag --comits"]],
     ["kubectl apply -k deply/", ["there is no deply/"]],
     ["npm ci && npm run demo -- --twice", ["demo has no flag --twice"]],
-  ])("%s would be found", (text, wrong) => {
+  ])("the check detects %s", (text, wrong) => {
     const [block] = parseDocument("x.md", `\`\`\`sh\n${text}\n\`\`\``).blocks;
     expect(block && wrongIn(block)).toEqual(wrong);
   });
@@ -62,7 +62,7 @@ describe("the scripts, subcommands, flags and paths in commands exist", () => {
 
 /** Lists the npm scripts, subcommands, flags and repository paths that a code block names and that do not exist. */
 function wrongIn({ file, text }: Block): string[] {
-  // A page can tell its reader to save an example as a file.
+  // A page can instruct the reader to save an example as a file.
   const prose = documents.find((it) => it.file === file)?.prose.map((it) => it.text) ?? [];
   const isSaved = (word: string) => prose.join(" ").includes(`Save this as \`${word}\``);
   const commands = text.replaceAll("\\\n", " ").split(/\n|&&|\||;/);

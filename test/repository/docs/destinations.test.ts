@@ -35,7 +35,7 @@ test("every destination is in the list, and every type has one", () => {
   expect(Object.keys(destinations).toSorted()).toEqual([...hostKindNames, "webhook", "history"].toSorted());
 });
 
-test("every type has a row in docs/reference/git-hosts.md, its test, and a place in the reference", () => {
+test("every type has a row in docs/reference/git-hosts.md, a test, and an entry in the reference", () => {
   const page = readFileSync(join(root, "docs/reference/git-hosts.md"), "utf8");
   const reference = readFileSync(join(root, "docs/reference/notification.md"), "utf8");
   const tests = folders.flatMap((it) => readdirSync(join(root, it))).map((it) => it.replace(".test.ts", ".ts"));

@@ -25,7 +25,7 @@ test("there are examples of both kinds", () => {
   expect(notifications.some(({ text }) => text.includes("kind: ClusterNotification"))).toBe(true);
 });
 
-test.each(notifications)("$place: what the example shows passes `check`", async ({ text, file }) => {
+test.each(notifications)("$place: the example passes `check`", async ({ text, file }) => {
   const ran = await runCommand(checkCommand, ["-"], text);
   // The story shows on purpose that a stage with another address gets no token.
   const stdout =
@@ -34,16 +34,16 @@ test.each(notifications)("$place: what the example shows passes `check`", async 
   expect(ran.stderr).not.toMatch(/^0 Notifications/);
 });
 
-test("an example that does not pass `check` would be found", async () => {
+test("an example that does not pass `check` is detected", async () => {
   const text = (notifications[0]?.text ?? "").replace("destinations", "destinatons");
   expect((await runCommand(checkCommand, ["-"], text)).exitCode).toBe(1);
 });
 
-test.each(yaml)("$place: the YAML can be read", ({ text }) => {
+test.each(yaml)("$place: the YAML can be parsed", ({ text }) => {
   expect(parseAllDocuments(text).flatMap((it) => it.errors)).toEqual([]);
 });
 
-test.each(inLanguage("json").map(placed))("$place: the JSON can be read", ({ text }) => {
+test.each(inLanguage("json").map(placed))("$place: the JSON can be parsed", ({ text }) => {
   JSON.parse(text);
 });
 
@@ -66,7 +66,7 @@ test.each(notifications)("$place: every template renders for every event", ({ te
   }
 });
 
-test("webhooks.md: the receiver's code drops repetitions and what arrives late", async () => {
+test("webhooks.md: the receiver's code drops duplicate and late messages", async () => {
   const [block] = inLanguage("js");
   const code = `data:text/javascript,${encodeURIComponent(block?.text ?? "")}`;
   const { isNew } = (await import(/* @vite-ignore */ code)) as { isNew: (headers: Record<string, string>) => boolean };

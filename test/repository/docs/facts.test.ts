@@ -59,7 +59,7 @@ describe("configuration.md", () => {
     }
   });
 
-  test("says where the types of GitHub destination differ in their defaults", () => {
+  test("documents where the defaults of the GitHub destination types differ", () => {
     const typesWith = (event: EventType) =>
       Object.entries(hosts.github.kinds).flatMap(([type, { onByDefault }]) => (onByDefault.includes(event) ? [type] : []));
     const onRequest = hostEvents.filter((it) => !typesWith(it).includes("repositoryDispatch"));
@@ -124,12 +124,12 @@ describe("git-hosts.md", () => {
     }
   });
 
-  test("where GitHub's webhooks go", () => {
+  test("the documented address for GitHub's webhooks is correct", () => {
     expect(textOf("docs/reference/git-hosts.md")).toContain(hooksPath);
   });
 });
 
-describe("bounds are those of the code", () => {
+describe("documented limits match the code", () => {
   const amount = (it: number) => it.toLocaleString("en-US");
   const seconds = (ms: number) => `${ms / 1_000} s`;
 
@@ -207,7 +207,7 @@ test("every variable in the documents is a real setting", () => {
   const named = [...documents.values()]
     .filter(({ file }) => !/^docs\/reference\/(events|notification|settings)\.md$/.test(file))
     .flatMap(({ file, codes, blocks }) => {
-      // A variable that the page's own commands read belongs to the reader.
+      // A variable that the page's own commands read is the reader's shell variable, not a setting.
       const isReaders = (name: string) => blocks.some(({ text }) => text.includes(`$${name}`));
       const variables = codes.filter(({ text }) => /^[A-Z]{2,}(_[A-Z]+)+$/.test(text) && !isReaders(text));
       return variables.map(({ line, text }) => ({ place: `${file}:${line}`, text }));

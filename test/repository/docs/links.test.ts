@@ -6,17 +6,17 @@ import { type Document, parseDocument, readDocuments, root } from "./markdown.ts
 
 const documents = readDocuments();
 
-test("the pages beside the code and the tests are read too, and none of a library", () => {
+test("the pages next to the code and the tests are checked too, but not those of dependencies", () => {
   const files = documents.map((it) => it.file);
   expect(files).toEqual(expect.arrayContaining(["README.md", "docs/architecture.md", "test/recordings/beside-gitea/README.md"]));
   expect(files.filter((it) => it.includes("node_modules"))).toEqual([]);
 });
 
-test("every link leads to a file of the repository, and to a heading that is there", () => {
+test("every link points to a file in the repository, and to an existing heading", () => {
   expect(documents.flatMap((it) => brokenLinks(it, documents))).toEqual([]);
 });
 
-test("a link that leads nowhere is found: to a file, to a heading, to a place outside", () => {
+test("a broken link is detected: to a file, to a heading, or to a path outside the repository", () => {
   const text =
     "# Here\n[a](nowhere.md) [b](#here) [c](#there) [d](guarantees.md#what-a-report-means) [e](guarantees.md#lies) [f](../../x.md)";
   const broken = brokenLinks(parseDocument("docs/some.md", text), documents);

@@ -15,7 +15,7 @@ import { streamMemory } from "./stream-memory.ts";
 import { terminalExamples } from "./terminal-examples.ts";
 import { failedRow, stageRow } from "../../support/samples/comment-states.ts";
 
-/** As it stands in a Notification's messages: Notification/NAMESPACE/NAME/DESTINATION:GITREPO:TARGET. */
+/** The format used in a Notification's messages: Notification/NAMESPACE/NAME/DESTINATION:GITREPO:TARGET. */
 const stream = "Notification/fleet-default/deployments/chat:fleet-default/shop:";
 
 /**
@@ -132,7 +132,7 @@ function table(head: readonly string[], rows: readonly (readonly string[])[]): s
   return [line(head), `|${"---|".repeat(head.length)}`, ...rows.map(line)].join("\n");
 }
 
-/** With a fence that is longer than any inside. */
+/** Uses a fence that is longer than any fence in the text. */
 function fenced(language: string, text: string): string {
   const longest = Math.max(2, ...[...text.matchAll(/`{3,}/g)].map(([it]) => it.length));
   const fence = "`".repeat(longest + 1);

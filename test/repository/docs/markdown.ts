@@ -5,7 +5,7 @@ import { writtenFiles } from "../../../scripts/wrap/written-files.ts";
 /** The repository's root. Document paths are relative to it. */
 export const root = join(import.meta.dirname, "../../..");
 
-/** A fenced block. `info` is all that stands behind the fence: the language first, then words for the tests ("sh test"). */
+/** A fenced block. `info` is the text after the opening fence: the language first, then markers for the tests ("sh test"). */
 export interface Block {
   readonly file: string;
   /** The line of the opening fence, counted from 1. */
@@ -20,20 +20,20 @@ export interface Link {
 }
 
 export interface Document {
-  /** From the root: "docs/reference/webhooks.md". */
+  /** Relative to the root: "docs/reference/webhooks.md". */
   readonly file: string;
   readonly blocks: readonly Block[];
   /** Inline links outside of blocks and code, with their anchors. */
   readonly links: readonly Link[];
   /** The anchors that GitHub generates from the headings. */
   readonly anchors: ReadonlySet<string>;
-  /** The texts in single backquotes. */
+  /** The inline code spans. */
   readonly codes: readonly { readonly line: number; readonly text: string }[];
   /** The lines outside of blocks. */
   readonly prose: readonly { readonly line: number; readonly text: string }[];
 }
 
-/** Every Markdown file of the repository: the manual, and the pages that lie beside the code and the tests. */
+/** Every Markdown file of the repository: the manual, and the pages next to the code and the tests. */
 export function readDocuments(): readonly Document[] {
   return writtenFiles("*.md").map((file) => parseDocument(file, readFileSync(join(root, file), "utf8")));
 }
@@ -93,7 +93,7 @@ export function markedYaml(mark: string): string {
   return found[0]!.text;
 }
 
-/** The destinations on the git host of the default that the chart installs. */
+/** The default Notification that the chart installs, with only its git host destinations. */
 const installedDefault = `apiVersion: signalman.dev/v1alpha1
 kind: ClusterNotification
 metadata: { name: deployments }

@@ -37,7 +37,7 @@ test.each([
   ['["pay-*", billing]', "pay-example"],
   ['["*-eu?"]', "example-eux"],
   ['["sh?p", pay]', "shxp"],
-])("each request is about a GitRepo that its receiver gets, with names: %s", async (names, name) => {
+])("each request is about a GitRepo that is routed to its receiver, with names: %s", async (names, name) => {
   const requests = await renderRequests("GitRepoReady", files.replace("[pay]", names));
   const gitRepos = [...requests].map(([path, it]) => [
     path,

@@ -23,7 +23,7 @@ test("the page of known faults has each fault that a test names, and no other", 
   expect(listed.toSorted()).toEqual(named.toSorted());
 });
 
-test("each known fault is a limit with its reason, or is fixable in a file that exists", () => {
+test("each known fault is a limitation with a reason, or is fixable in an existing file", () => {
   const rows = read("docs/reference/known-faults.md").match(/^\| `.*/gm) ?? [];
   const isClassified = (row: string) => {
     const [, file] = /\| Fixable: `(\S+)` \|$/.exec(row) ?? [];

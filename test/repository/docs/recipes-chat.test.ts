@@ -20,7 +20,7 @@ function byAuthors(message: Message): Message {
 const failed = (fields: FailureOrigin & DriftState = {}) =>
   byAuthors(createSampleMessage("GitRepoFailed", { rollout: { failure: { ...failure, ...fields } } }));
 
-/** The requests that notify people: the first post, and a living message's reply. Each as compact JSON. */
+/** The requests that notify people, each as compact JSON: the first post, and the reply to a message that is edited in place. */
 function posts(name: string, message: Message): readonly string[] {
   const config = buildWebhookConfig({ ...recipe(name).webhook, mentions }, "fleet-default");
   const replies = config.followUp?.requests.slice(1) ?? [];
@@ -41,23 +41,23 @@ describe.each([
   ["mattermost-one-message", ' @U1 @U2"'],
   ["teams", '{"type":"mention","text":"<at>Grace</at>","mentioned":{"id":"U2","name":"Grace"}}]'],
 ])("%s", (name, shown) => {
-  test("a failure mentions its authors that the table lists, each once", () => {
+  test("a failure mentions each of its authors in the table once", () => {
     for (const post of posts(name, failed())) expect(post).toContain(shown);
   });
 
-  test("it says the app, both versions, the stage, the cause, and the pull request with its author", () => {
+  test("it shows the app, both versions, the stage, the cause, and the pull request with its author", () => {
     for (const post of posts(name, createSampleMessage("GitRepoFailed", { target: "prod" }))) {
       expect(post).toMatch(/❌ web 2.4.0 → 2.4.1 failed in prod.*field is immutable.*Raise the memory limit.*by ada/);
       expect(post).toContain("https://github.com/acme/shop/pull/12");
     }
   });
 
-  test("for a bot, whoever merged is mentioned", () => {
+  test("if the author is a bot, the user who merged is mentioned", () => {
     const pullRequests = failed().pullRequests.map((it) => ({ ...it, author: "renovate", mergedBy: it.author }));
     for (const post of posts(name, { ...failed(), pullRequests })) expect(post).toContain(shown);
   });
 
-  test("a success, an older failure and a change by hand mention nobody", () => {
+  test("a success, a pre-existing failure and a manual change mention nobody", () => {
     const messages = [
       byAuthors(createSampleMessage("GitRepoReady")),
       failed({ standingSinceMs: 1 }),
@@ -81,7 +81,7 @@ test.each([
     "content",
     "\n\\<!channel\\> @\u200Ball \\](x) \\*a\\* & b by ada · [open](<https://git.example.com/a%29%20@all>)",
   ],
-])("in %s, a title stays text", (name, field, shown) => {
+])("in %s, a title stays plain text", (name, field, shown) => {
   const sample = createSampleMessage("GitRepoReady");
   const typed = { title: "<!channel> @all ](x) *a* &\nb", url: "https://git.example.com/a) @all" };
   const [post = ""] = posts(name, { ...sample, pullRequests: sample.pullRequests.map((it) => ({ ...it, ...typed })) });
@@ -98,7 +98,7 @@ test.each([
   "slack-api",
   "slack-one-message",
   "teams",
-])("in %s, a title keeps its joiners, and loses the signs that reverse text", (name) => {
+])("in %s, a title keeps its zero-width joiners, and loses its bidirectional control characters", (name) => {
   const title = "👩\u200D🚀 نسخه\u200Cها";
   const pullRequests = failed().pullRequests.map((it) => ({ ...it, title: `\u202E${title}\u2066` }));
   const sent = posts(name, { ...failed(), pullRequests }).join();
@@ -106,7 +106,7 @@ test.each([
   expect(sent).not.toMatch(/[\u202E\u2066]/);
 });
 
-test.each([301, 307])("after %i from an issue that was transferred, the next failure opens another", async (status) => {
+test.each([301, 307])("after %i from a transferred issue, the next failure opens a new issue", async (status) => {
   const it = new ThreadUnderTest({ ...recipe("issue").webhook, url: "https://chat.example.com/issues" });
   it.answers.push(json(201, { number: 1 }), json(status), json(201, { number: 2 }));
   expect([await it.look("a", "failed"), await it.look("b", "ready"), await it.look("c", "failed")]).toEqual([
@@ -116,7 +116,7 @@ test.each([301, 307])("after %i from an issue that was transferred, the next fai
   ]);
 });
 
-test.each(["/close now", " \n/close", "\u200B/close"])("md begins no quick action of GitLab with %j", (firstLine) => {
+test.each(["/close now", " \n/close", "\u200B/close"])("md does not trigger a GitLab quick action with %j", (firstLine) => {
   const config = buildWebhookConfig({ format: "template", contentType: "text/plain", body: "{{md commitMessage}}" }, "");
   const message = { ...createSampleMessage("GitRepoReady"), commitText: { author: "", firstLine } };
   expect(renderWebhookBody(config, { message, stream: "" }).body).toMatch(/^\u200B\/close/);

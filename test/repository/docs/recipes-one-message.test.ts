@@ -21,7 +21,7 @@ import { recipe } from "../../support/samples/recipe.ts";
 import { root } from "./markdown.ts";
 import { runCommand } from "./run-command.ts";
 
-// Each expected body has the type that the receiver's maker publishes, so `npm run lint` holds the recipes to those types.
+// Each expected body has the type that the receiver's vendor publishes, so `npm run lint` checks the recipes against those types.
 
 async function requestsOf(name: string, event: string): Promise<readonly unknown[]> {
   const { stdout } = await runCommand(renderCommand, [
@@ -36,7 +36,7 @@ async function requestsOf(name: string, event: string): Promise<readonly unknown
   return requests.map(({ method, url, body }) => [`${method} ${url}`, JSON.parse(body) as unknown]);
 }
 
-/** `remember` for these fields of the answer, each under its own name. */
+/** `remember` for these fields of the response, each under its own name. */
 const fieldsOf = (names: readonly string[]) => Object.fromEntries(names.map((it) => [it, `answer.${it}`]));
 const failed = expect.stringMatching(/^fleet-default\/shop: web 2.4.0 → 2.4.1 failed on /) as string;
 const headline = "❌ web 2.4.0 → 2.4.1 failed on 2 of 40 clusters";
@@ -81,7 +81,7 @@ test("Discord: a post, an edit, and for a failure another post", async () => {
   expect(applyPreset(recipe("discord-one-message").webhook).remember).toEqual(fieldsOf(["id"] satisfies (keyof APIMessage)[]));
 });
 
-// @mattermost/types cannot be installed beside TypeScript 7.
+// @mattermost/types cannot be installed together with TypeScript 7.
 test("Mattermost: a post, an edit, and for a failure a reply", async () => {
   const message = `**${headline}**\n${cause}\n[${title}](${url}) by ada`;
   const posts = "https://mattermost.example.com/api/v4/posts";
@@ -117,7 +117,7 @@ test.each([
   expect(applyPreset(recipe("issue").webhook).remember).toEqual(fieldsOf(["number"] satisfies (keyof Issue)[]));
 });
 
-test("the issue says what changed", async () => {
+test("the issue describes what changed", async () => {
   const [[, { body }]] = (await requestsOf("issue", "AppFailed")) as [[string, { body: string }]];
   expect(body.split("\n").slice(1)).toEqual(["", `- [${title}](${url}) by ada`]);
 });

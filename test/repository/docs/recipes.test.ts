@@ -26,13 +26,13 @@ async function rendered(file: string, event: string, ...flags: string[]): Promis
   return stdout.split("\n").flatMap((line) => (line === "" ? [] : [JSON.parse(line) as Rendered]));
 }
 
-/** A failure and its end, in the events that the recipe asks for. */
+/** A failure and its recovery, as events that the recipe subscribes to. */
 function eventsOf(file: string): readonly [string, string] {
   const isOfApps = readFileSync(join(root, file), "utf8").includes("preset:");
   return isOfApps ? ["AppFailed", "AppRecovered"] : ["GitRepoFailed", "GitRepoReady"];
 }
 
-test("the table of recipes names exactly those that are there", () => {
+test("the table of recipes lists exactly the existing recipes", () => {
   const text = readFileSync(join(root, "docs/recipes/README.md"), "utf8");
   const named = [...text.matchAll(/^\| \[([^\]]+)\]\(\1\)/gm)].map(([, name]) => `docs/recipes/${name}`);
   expect(named.toSorted()).toEqual(globSync("docs/recipes/*.{yaml,yml}", { cwd: root }).toSorted());
@@ -53,7 +53,7 @@ test.each(recipes)("%s sends valid JSON for every event", async (file) => {
   expect(sent).toBeGreaterThan(1);
 });
 
-test.each(recipes)("%s names a named installation", async (file) => {
+test.each(recipes)("%s includes the installation's name, if it has one", async (file) => {
   const [first] = await rendered(file, eventsOf(file)[1], "--name=prod-eu");
   expect(JSON.stringify(JSON.parse(first?.request.body ?? ""))).toMatch(/["*]prod-eu[:/"]/);
 });

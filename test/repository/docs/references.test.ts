@@ -7,7 +7,7 @@ import { type Document, readDocuments, root } from "./markdown.ts";
 const documents = readDocuments();
 
 test("the pages and sections that comments cite exist", () => {
-  // The tests of documents have documents of their own.
+  // The tests of the documentation cite their own sample documents.
   const files = [...writtenFiles("*.{ts,tsx,js,sh,yaml}"), ".ci/run", ".ci/long"].filter(
     (it) => !it.startsWith("test/repository/docs/"),
   );
@@ -18,7 +18,7 @@ test("the pages and sections that comments cite exist", () => {
   expect(references.filter((it) => !leadsSomewhere(it.reference)).map((it) => `${it.file}: ${it.reference}`)).toEqual([]);
 });
 
-test("a reference that leads nowhere is found", () => {
+test("a broken reference is detected", () => {
   const text = [
     "// (fleet-facts §1.3, §9.9) (design §7) (RFC 9110 §9.3.6) (CONTRIBUTING.md#publish-a-release, CONTRIBUTING.md#lies)",
     " * See test/README.md, simulator/no.md, fleet-facts.md and no-facts.md.",
@@ -36,8 +36,9 @@ test("a reference that leads nowhere is found", () => {
 });
 
 /**
- * "fleet-facts §1.3" for each section of ours that is named, and "docs/guarantees.md#order" for each page. Sections of standards are
- * not ours. Outside of comments only a path below docs/ counts, because the tests' repositories have Markdown files too.
+ * Returns "fleet-facts §1.3" for each cited section of our docs, and "docs/guarantees.md#order" for each cited page. Sections of
+ * standards are ignored. Outside of comments, only a path below docs/ counts, because the tests' repositories have Markdown files
+ * too.
  */
 function referencesIn(source: string): string[] {
   const text = source.replaceAll(/\n\s*(?:\*|\/\/)/g, " ");
@@ -61,7 +62,7 @@ function leadsSomewhere(reference: string): boolean {
   return pagesCalled(file).some((it) => anchor === undefined || it.anchors.has(anchor));
 }
 
-/** A comment may leave out the first folders of a page's path, as it does for a source file. */
+/** A comment may omit the first folders of a page's path, as it does for a source file. */
 function pagesCalled(name: string): readonly Document[] {
   return documents.filter((it) => `/${it.file}`.endsWith(`/${name}`));
 }

@@ -7,7 +7,7 @@ export interface Ran {
   readonly stderr: string;
 }
 
-/** Runs a command in this process, as `src/main.ts` would; `input` is its standard input. Files are named from the root. */
+/** Runs a command in this process, as `src/main.ts` would; `input` is its standard input. File paths are relative to the root. */
 export async function runCommand(
   command: Command,
   args: readonly string[],

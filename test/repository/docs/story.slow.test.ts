@@ -54,7 +54,7 @@ afterAll(async () => {
   await github.close();
 });
 
-/** Lets Fleet and Signalman go on. By default, that outlasts every grace period. */
+/** Advances the time for Fleet and Signalman. The default is longer than every grace period. */
 async function pass(minutes = 5): Promise<void> {
   // The branch may have moved.
   answers.clear();
@@ -83,7 +83,7 @@ function checksAndDeploymentsOf(sha: string): string[] {
   ].toSorted();
 }
 
-/** Plays the page, and replaces each block with the actual output. */
+/** Runs the page, and replaces each block with the actual output. */
 class Page {
   #text = readFileSync(page, "utf8");
   #position = 0;
@@ -102,7 +102,7 @@ class Page {
     return { text: this.#text.slice(start, this.#position), start };
   }
 
-  /** Lets time pass, and writes the webhooks that have come since the last block. */
+  /** Advances the time, and writes the webhooks received since the last block. */
   async hears(): Promise<void> {
     await pass();
     this.#write(this.next("text story"), received.splice(0).toSorted(byStream).map(shown));

@@ -7,7 +7,7 @@ import { problemCodes } from "../../../src/core/fields/problem-codes.ts";
 import { clusterProblemCodes } from "../../../src/commands/cluster-problem.ts";
 import { settingProblemCodes } from "../../../src/settings/setting-problem.ts";
 
-/** Does not compile where a code is missing. */
+/** Does not compile if a code is missing. */
 const deliveringCodes: Readonly<
   Record<
     ParkCode | NotificationWarning["code"] | "Retrying" | "ConditionFailed" | "NotStored" | "HeldBack" | "BadReference",

@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { parseAllDocuments } from "yaml";
 import { root } from "./markdown.ts";
 
-// These tests run the guide's script with a stand-in for kubectl. test/node/workloads.test.ts runs it on a real cluster.
+// These tests run the guide's script with a fake kubectl. test/node/workloads.test.ts runs it on a real cluster.
 
 interface Manifest {
   readonly kind: string;
@@ -14,7 +14,7 @@ interface Manifest {
   readonly subjects?: readonly { readonly namespace: string }[];
 }
 
-/** This kubectl keeps what is applied, and fails if its arguments have the word in `FAILING`. */
+/** This kubectl records what is applied, and fails if its arguments contain the word in `FAILING`. */
 const kubectl = `#!/bin/sh
 case " $* " in *" $FAILING "*) exit 1 ;; esac
 if [ "$1" = apply ]; then cat > applied.yaml; fi
@@ -40,7 +40,7 @@ test("the script ends with the line that the guide shows", () => {
   expect(readFileSync(join(root, "docs/guide/workloads.md"), "utf8")).toContain(`\`\`\`text\n${stdout}\`\`\``);
 });
 
-test("the account is in a namespace that the script creates, because GKE Autopilot refuses kube-system", () => {
+test("the account is in a namespace that the script creates, because GKE Autopilot denies kube-system", () => {
   const { applied } = runScript(goodArguments);
   const used = applied.flatMap(({ metadata, subjects = [] }) => [metadata, ...subjects].flatMap((it) => it.namespace ?? []));
   expect([...new Set(used)]).toEqual(["signalman-workloads"]);
@@ -62,7 +62,7 @@ test.each([
   [["berlin", "https://rancher.example.com/k8s/clusters/c-m-berlin", "file"], "direct URL of the cluster's API server."],
   [["berlin", server, "missing/file"], "cannot be written"],
   [["berlin", server, "own"], "your own kubeconfig"],
-])("the arguments %j are refused before the cluster is changed", (args, remedy) => {
+])("the arguments %j are rejected before the cluster is changed", (args, remedy) => {
   const { status, stderr, applied } = runScript(args);
   expect({ status, applied }).toEqual({ status: 2, applied: [] });
   expect(stderr.split("\n")[0]).toContain(remedy);
@@ -75,6 +75,6 @@ test.each([
   ["get", 1, "can read Secrets"],
   ["set-credentials", 1, "Specify a new file"],
   ["can-i", 0, "is the cluster of your current context"],
-])("if kubectl's %s fails, the script exits with %i, says the remedy and claims no success", (failing, status, remedy) => {
+])("if kubectl's %s fails, the script exits with %i, prints the remedy and reports no success", (failing, status, remedy) => {
   expect(runScript(goodArguments, failing)).toMatchObject({ status, stdout: "", stderr: expect.stringContaining(remedy) });
 });

@@ -13,7 +13,7 @@ test("a long paragraph is wrapped, and a list item keeps its indentation", () =>
   ]);
 });
 
-test("tables, headings, blocks, and what a program writes stay as they are", () => {
+test("tables, headings, blocks and generated text are unchanged", () => {
   const text = [`# ${long}`, `| ${long} |`, "```text", long, "```", "<!-- made: x -->", long, "<!-- /made -->"].join("\n");
   expect(wrapProse(text)).toBe(text);
 });
@@ -22,7 +22,7 @@ test("a paragraph without a long line stays as it is", () => {
   expect(wrapProse("one\ntwo\nthree")).toBe("one\ntwo\nthree");
 });
 
-test("code and links stay whole, and no line begins with a mark of Markdown's", () => {
+test("code and links are not split, and no line begins with Markdown syntax", () => {
   const almost = "x".repeat(proseWidth - 4);
   expect(wrapProse(`${almost} \`npm run demo\` [a b](c.md)`)).toBe(`${almost}\n\`npm run demo\` [a b](c.md)`);
   expect(wrapProse(`one ${almost} - two`)).toBe(`one\n${almost} -\ntwo`);

@@ -82,7 +82,7 @@ describe.each([
     expect(await step(actions, {})).toMatchObject({ status: 2, stderr: expect.stringContaining("at least one file") as string });
   });
 
-  test("wait ends as the commit's status says", async () => {
+  test("the result of wait matches the commit's status", async () => {
     const server = await gitHubUnderTest();
     onTestFinished(() => server.close());
     const inputs = exampleInputs("signalman/wait");

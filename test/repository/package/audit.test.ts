@@ -14,7 +14,7 @@ const bill = JSON.parse(readFileSync(released("signalman-VERSION.cdx.json"), "ut
 };
 const bundled = bill.components.map((it) => `${it.name}@${it.version}`);
 
-/** Runs the audit that SECURITY.md names against a registry that knows no advisory, and returns what npm has asked it about. */
+/** Runs the audit from SECURITY.md against a registry without advisories, and returns the packages that npm queried. */
 async function auditedPackages(): Promise<readonly string[]> {
   const bodies: Buffer[] = [];
   const registry = createServer((request, response) => {
@@ -34,11 +34,11 @@ async function auditedPackages(): Promise<readonly string[]> {
     .flatMap(([name, versions]) => versions.map((version) => `${name}@${version}`));
 }
 
-test("the bill has every library in its pinned version", () => {
+test("the SBOM has every library in its pinned version", () => {
   expect(bundled).toEqual(expect.arrayContaining(Object.entries(manifest.dependencies).map((it) => it.join("@"))));
 });
 
-test("npm audit --omit=dev asks about every library of the bill, and not about the tools", async () => {
+test("npm audit --omit=dev queries every library in the SBOM, and none of the tools", async () => {
   const audited = await auditedPackages();
   expect(bundled.filter((it) => !audited.includes(it))).toEqual([]);
   expect(audited).not.toContain(`vitest@${manifest.devDependencies.vitest}`);

@@ -19,7 +19,7 @@ export function released(name: string): string {
   return path;
 }
 
-/** Installs another Node, and returns the folder with its program. */
+/** Installs another Node version, and returns the folder with its executable. */
 export async function installNode(nodeVersion: string): Promise<string> {
   const [folder, name] = [emptyFolder(), `node-${process.platform}-${process.arch}`];
   await typeWell(

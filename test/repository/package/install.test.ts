@@ -40,7 +40,7 @@ test.concurrent.for([
   const replay = ["replay", "fleet.jsonl.gz", "--notification", "notification.yaml"];
   const replayed = await signalman(...replay);
   const fromTheClone = await typeWell([join(root, "bin/signalman"), ...replay], { folder });
-  // Requests name the Node that makes them.
+  // Requests include the Node version that sends them.
   const withoutNode = (text: string) => text.replaceAll(/Node\.js\/[^"]+/g, "Node.js");
   expect(replayed).toMatchObject({ status: 0, stdout: expect.stringContaining(`Node.js/${oldest}`) as string });
   expect(withoutNode(replayed.stdout)).toBe(withoutNode(fromTheClone));
@@ -56,7 +56,10 @@ test.concurrent.for([
   await reportsRollouts(join(folder, "node_modules/.bin/signalman"), context);
 });
 
-/** `run` reports rollouts, and stops on SIGTERM. With so many, more than ten requests listen to one signal at the same time. */
+/**
+ * `run` reports rollouts, and stops on SIGTERM. With this many rollouts, more than ten requests listen to one signal at the same
+ * time.
+ */
 async function reportsRollouts(program: string, context: TestContext): Promise<void> {
   const stage = await SimulatedStage.start({ program });
   context.onTestFinished(async () => void (await stage.stop()));

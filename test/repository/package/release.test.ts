@@ -82,7 +82,7 @@ test.each([
   // The numbers are those of the field `e_machine` in a program's ELF header.
   ["amd64", "signalman-image-VERSION.tar", 0x3e],
   ["arm64", "signalman-image-VERSION-arm64.tar", 0xb7],
-])("the image for %s says so, and its git is built for that processor", async (processor, file, machine) => {
+])("the image for %s declares that architecture, and its git is built for it", async (processor, file, machine) => {
   const archive = released(file);
   const textOf = (name: string) => typeWell(["tar", "-xOf", archive, name], inRoot);
   const [{ Config, Layers }] = JSON.parse(await textOf("manifest.json")) as [{ Config: string; Layers: string[] }];
@@ -93,7 +93,7 @@ test.each([
   expect(readFileSync(join(folder, "usr/bin/git")).readUInt16LE(18)).toBe(machine);
 });
 
-test("each processor's image begins with a base of its own, which has its Node", async () => {
+test("each architecture's image has its own base layer, which contains its Node", async () => {
   const baseOf = async (file: string) => {
     const text = await typeWell(["tar", "-xOf", released(file), "manifest.json"], inRoot);
     return (JSON.parse(text) as [{ Layers: [string] }])[0].Layers[0];
@@ -124,7 +124,7 @@ test("the workflow pushes both images under one tag, and the chart, and passes t
   ]);
 });
 
-test("V8 needs one byte for a character of nearly all the program's text", async () => {
+test("V8 stores nearly all of the program's source with one byte per character", async () => {
   const folder = emptyFolder();
   await typeWell(["tar", "-xf", released("signalman-VERSION.tgz")], { folder });
   const texts = globSync(join(folder, "package/dist/src/*.js")).map((it) => readFileSync(it, "utf8"));
@@ -134,12 +134,12 @@ test("V8 needs one byte for a character of nearly all the program's text", async
   expect(lengthOf(wide) / lengthOf(texts)).toBeLessThan(0.01);
 });
 
-test("the checksums hold", async () => {
+test("the checksums match", async () => {
   const sums = released("SHA256SUMS");
   expect((await typeWell(["sha256sum", "--check", sums], { folder: dirname(sums) })).match(/: OK$/gm)).toHaveLength(6);
 });
 
-test("actionlint finds nothing in the repository's workflows, or in those to copy", async () => {
+test("actionlint finds nothing in the repository's workflows, or in the example workflows", async () => {
   expect(await type(["actionlint"], inRoot)).toEqual({ status: 0, stdout: "", stderr: "" });
   const folder = emptyFolder();
   const lint = (text: string) => {
@@ -150,7 +150,7 @@ test("actionlint finds nothing in the repository's workflows, or in those to cop
   expect((await lint(exampleWorkflows[0]!.replace("runs-on", "run-on"))).status).toBe(1);
 });
 
-test("npm version leaves the old number in no manifest and no example, and makes the tag that publishes", async () => {
+test("npm version replaces the version in all manifests and examples, and creates the tag that publishes", async () => {
   const inClone = await clone();
   await typeWell(["npm", "version", "99.0.0"], { ...inClone, path: [dirname(process.execPath)] });
   const find = async (text: string, ...places: string[]) =>

@@ -68,19 +68,19 @@ describe("run on the oldest Node", () => {
     expect(await ended).toEqual({ code: null, signal: "SIGKILL", isStopped: true });
   });
 
-  test("stops if only the npx that has started it gets SIGTERM", async () => {
+  test("stops if only its parent npx gets SIGTERM", async () => {
     const { pid, ended } = await started(["npx", "--no", "signalman"]);
     process.kill(pid, "SIGTERM");
     expect(await ended).toMatchObject({ isStopped: true });
   });
 
-  test("ends by the signal that has ended its child", async () => {
+  test("exits with the signal that terminated its child", async () => {
     const { childPid, ended } = await started();
     process.kill(childPid, "SIGKILL");
     expect(await ended).toEqual({ code: null, signal: "SIGKILL", isStopped: false });
   });
 
-  test("keeps the exit code and the message of wrong settings", async () => {
+  test("keeps the exit code and the message for invalid settings", async () => {
     expect(await type([program, "run", "--no-app", "--no-watcher"], { folder: emptyFolder(), path: [oldestNode] })).toEqual({
       status: 2,
       stdout: "",

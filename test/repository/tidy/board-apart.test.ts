@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 
-/** Every file and package that a command may load, at once or later. */
+/** Every file and package that a command may import, statically or dynamically. */
 function loadedBy(command: string): readonly string[] {
   const loaded = new Set([join("src/commands", command)]);
   for (const file of loaded) {

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-/** A file's folder and text, and words to look for in what lint says of it. */
+/** A file's folder and source, and the text to look for in the linter's output for it. */
 type Sample = readonly [room: string, source: string, words: string];
 
 const importing = (path: string) => `import { x } from "${path}";\nexport const y = x;`;
@@ -22,7 +22,7 @@ const refused: readonly Sample[] = [
   ["src/core/delivery", 'import fs from "node:fs";\nexport const x = fs;', "an edge"],
   ["src/core/delivery", 'export const t = () => console.log("x");', "decision with its reason"],
   ["src/core/delivery", "export const t = () => process.env;", "settings.ts"],
-  // A room knows only those before it.
+  // A layer may import only the layers before it.
   ["src/core/fleet", importing("../delivery/step.ts"), "core/fleet may not know core/delivery"],
   ["src/core/message", importing("../../engine/engine.ts"), "core/ imports nothing from engine/"],
   ["src/core/delivery/sending", 'import "../../reports/pass.ts";', "sending may not know core/reports"],
@@ -45,11 +45,11 @@ const refused: readonly Sample[] = [
   ["src/telemetry", importing("../kubernetes/client.ts"), "telemetry/ may not know kubernetes/"],
   ["src/http", importing("../main.ts"), "main.ts is in no room"],
   ["src/cellar", importing("../clock/clock.ts"), "cellar/ has no place in the order"],
-  // Only its group's file changes a stream.
+  // Each group of a stream's fields is changed only by that group's file.
   ["src/core/delivery/sending", "export const f = (it: Queue) => changeStream(it, { queue: [] });", "call a transition"],
   ["src/core/delivery/sending", "export const f = (it: Queue) => Object.assign(it, { queue: [] });", "call a transition"],
   ["src/core/delivery/stream", "const change: Change<Queue> = changeStream;", "call a transition"],
-  // An output reads what the judge says.
+  // An output reads the evaluation's results, and does not compute its own.
   ["src/core/message", "export const f = (it: Bundle) => it.alone;", "works out a bundle's verdict"],
   ["src/core/message", "export const f = ({ alone }: Bundle) => alone;", "works out a bundle's verdict"],
   ["src/core/message", "export const f = (bundle: Bundle) => bundle.failed;", "works out a bundle's verdict"],
@@ -78,7 +78,7 @@ const root = resolve(import.meta.dirname, "../../..");
 let folder = "";
 let printed: readonly string[] = [];
 
-// All samples are linted in one run, as if they stood in the repository, because the linter is slow to start.
+// All samples are linted in one run, as if they were in the repository, because the linter is slow to start.
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), "signalman-lint-"));
   for (const entry of ["node_modules", "lint", ".oxlintrc.json"]) await symlink(join(root, entry), join(folder, entry));
@@ -95,7 +95,7 @@ afterAll(async () => rm(folder, { recursive: true, force: true }));
 
 const saidOf = (sample: Sample) => printed.filter((line) => line.startsWith(`${pathOf(sample)}:`)).join("\n");
 
-test.for(refused)("lint refuses sample %# in %s", (sample) => {
+test.for(refused)("lint rejects sample %# in %s", (sample) => {
   expect(saidOf(sample)).toContain(sample[2]);
 });
 

@@ -16,7 +16,7 @@ test("the pinned Node has the fixes of 24.22.1 for the Brotli decoder and for TL
   expect(pinned.localeCompare("24.22.1", "en", { numeric: true })).toBeGreaterThanOrEqual(0);
 });
 
-test("Dependabot raises Node in package.json and in the image with one pull request", () => {
+test("Dependabot updates Node in package.json and in the image with one pull request", () => {
   const config = parse(read(".github/dependabot.yml")) as { updates: object[]; "multi-ecosystem-groups": object };
   const [group = ""] = Object.keys(config["multi-ecosystem-groups"]);
   for (const ecosystem of ["npm", "docker"])

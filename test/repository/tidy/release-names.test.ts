@@ -6,7 +6,7 @@ import { writtenFiles } from "../../../scripts/wrap/written-files.ts";
 const root = join(import.meta.dirname, "../../..");
 const read = (file: string) => readFileSync(join(root, file), "utf8");
 
-/** The first seven characters of each commit that the table of releases or the name of a stored file has. */
+/** The first seven characters of each commit in the table of releases or in the name of a stored file. */
 const commits = [read("test/upgrade/README.md"), ...readdirSync(join(root, "test/upgrade/stored"))].flatMap(
   (it) => it.match(/(?<=[`-])[0-9a-f]{7}(?=[0-9a-f]*[`.])/g) ?? [],
 );
@@ -22,7 +22,7 @@ test("no comment in src names a release by its commit", () => {
   expect(files.flatMap((file) => commentsWithCommit(read(file)).map((it) => `${file}: ${it}`))).toEqual([]);
 });
 
-test("a comment with a release's commit is found, and one with a sample commit is not", () => {
+test("a comment with a release's commit is detected, and one with a sample commit is not", () => {
   const found = ["// Up to 6f65138b, it was so.", " * As de42d83 stored it.", "/** Since 200a25b. */"];
   expect(commentsWithCommit([...found, "// `Rolled back to 1d0c3e2`"].join("\n"))).toEqual(found);
 });

@@ -92,7 +92,7 @@ test("a private repository's release neither signs nor attests", () => {
   expect(release["registry"]!.env).toEqual({ SIGN: "${{ !github.event.repository.private }}" });
 });
 
-test("the job that signs cannot write to the repository, and the job that can runs only GitHub's own actions", () => {
+test("the signing job cannot write to the repository, and the job that can write runs only GitHub's own actions", () => {
   const { registry, publish } = release;
   expect(registry!.permissions).toEqual({ contents: "read", packages: "write", "id-token": "write", attestations: "write" });
   expect(publish!.permissions).toEqual({ contents: "write" });
@@ -114,12 +114,12 @@ test.each([
   ["success skipped success", 0],
   ["skipped failure success", 1],
   ["success skipped cancelled", 1],
-])("the job that a branch requires always runs, waits for all others, and after %s ends with %d", (results, status) => {
+])("the required job always runs, waits for all others, and after %s exits with %d", (results, status) => {
   const { passed, ...others } = jobsOf(".github/workflows/test.yaml");
   expect(passed).toMatchObject({ if: "always()", needs: Object.keys(others) });
   expect(spawnSync("sh", ["-ec", passed!.steps![0]!.run!], { env: { ...process.env, RESULTS: results } }).status).toBe(status);
 });
 
-test("no workflow lets a failure pass", () => {
+test("no workflow ignores a failure", () => {
   expect(globSync(".github/workflows/*", { cwd: root }).filter((it) => read(it).includes("continue-on-error"))).toEqual([]);
 });

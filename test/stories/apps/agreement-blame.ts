@@ -1,6 +1,6 @@
 import { type LoggedEvent, type Outputs, type TrueApp, isSamePlace } from "./agreement-data.ts";
 
-// Who is at fault? The event and the chat cite and mention exactly those whom the comments blame.
+// Checks that the event and the chat cite and mention exactly the changes and authors that the comments blame.
 
 export function findMisblamed(outputs: Outputs): readonly string[] {
   const failing = outputs.truths.filter((it) => Object.keys(it.troubles).length > 0 && !it.jobFails);
@@ -23,7 +23,7 @@ function findFailures(truth: TrueApp, { events }: Outputs): readonly LoggedEvent
   });
 }
 
-/** A change that the app's last failure cites is not told in its comment that the failure is older, or that all is well. */
+/** If the app's last failure cites a change, that change's comment must not report a pre-existing failure or a success. */
 function* checkCited(truth: TrueApp, outputs: Outputs): Iterable<string> {
   const last = findFailures(truth, outputs).at(-1);
   const cited = outputs.reported.filter((it) => isSamePlace(it, truth) && last !== undefined && cites(last, it.number));
@@ -33,7 +33,10 @@ function* checkCited(truth: TrueApp, outputs: Outputs): Iterable<string> {
   }
 }
 
-/** A change of only this app and place that its comment calls failed is cited, and its author is mentioned. */
+/**
+ * If a change affects only this app and place, and its comment reports a failure, the change must be cited and its author
+ * mentioned.
+ */
 function* checkBlamed(truth: TrueApp, outputs: Outputs): Iterable<string> {
   const { reported, mentions } = outputs;
   const failures = findFailures(truth, outputs);

@@ -1,8 +1,8 @@
 import { type LoggedEvent, type Outputs, type Place, type Reported, type TrueApp, isSamePlace } from "./agreement-data.ts";
 import { hasWord } from "./agreement-words.ts";
 
-// Which changes are cited? An output may give a pull request an outcome only where it changed something, or must say that it is
-// not sure. One that a failing Job keeps back must hear which change is at fault.
+// Checks which changes are cited. An output may give a pull request an outcome only where it changed something, or must state
+// that the outcome is uncertain. If a failing Job blocks a pull request, the output must name the change that caused the failure.
 
 const caveat = /in one rollout/;
 
@@ -32,7 +32,7 @@ function* foreignChanges(event: LoggedEvent, { reported }: Outputs): Iterable<st
     (it) => isSamePlace(it, placeOf(event)) && pullRequests.some(({ number }) => number === it.number),
   );
   for (const { number, bundles, unreadable, heldBack, comment } of cited) {
-    // Fleet 0.16 does not say which of two changed fleet.yaml files it cannot read.
+    // Fleet 0.16 does not report which of two changed fleet.yaml files it cannot read.
     const isSuspect = unreadable.length > 0 || caveat.test(comment);
     const isOwn = apps.some(({ bundle }) => (bundle === "" ? isSuspect : bundles.includes(bundle) && !heldBack.includes(bundle)));
     if (!isOwn && !caveat.test(summary)) yield `the event cites #${number}: "${summary}"`;

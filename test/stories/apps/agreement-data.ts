@@ -1,9 +1,10 @@
-// The plain data that the law of agreement reads. The shapes are written out here, so that no type of the product can bend them.
+// The plain data that the agreement check reads. The types are declared here, so that a change to the product's types cannot
+// affect them.
 
 export type Question = "name" | "stage" | "version" | "health" | "cause" | "change";
 export type Finding = readonly [Question, string];
 
-/** What is wrong with an app on one cluster. Of several troubles, the first in this list counts. */
+/** What is wrong with an app on one cluster. If there are several problems, the first in this list counts. */
 export type Trouble = "refused" | "unready" | "deleted" | "edited";
 
 export interface Place {
@@ -17,36 +18,36 @@ export interface TrueApp extends Place {
   readonly bundle: string;
   readonly clusters: readonly string[];
   readonly isRemoved: boolean;
-  /** By cluster. A healthy cluster is left out. */
+  /** By cluster. Healthy clusters are omitted. */
   readonly troubles: Readonly<Record<string, Trouble>>;
   /** True if Fleet's Job cannot read the newest commit. */
   readonly jobFails: boolean;
   /** True if that Job has not written its Bundle. */
   readonly isBehind: boolean;
-  /** When a commit or a hand last changed it. */
+  /** When a commit or a manual edit last changed it. */
   readonly changedMs: number;
   /** The pull request that last changed it here. */
   readonly lastChange?: {
     readonly number: number;
     /** Its content cannot run. */
     readonly isBroken: boolean;
-    /** It takes back a change that may have come in the same poll. */
+    /** It undoes a change that may have arrived in the same poll. */
     readonly isUndoing: boolean;
-    /** The failing Job keeps it back. */
+    /** The failing Job blocks it. */
     readonly isHeld: boolean;
   };
 }
 
-/** What one pull request has got in one place. */
+/** What was reported to one pull request about one place. */
 export interface Reported extends Place {
   readonly number: number;
   /** The bundles that it changed there. */
   readonly bundles: readonly string[];
-  /** Those whose folders it has made unreadable. */
+  /** The bundles whose folders it made unreadable. */
   readonly unreadable: readonly string[];
-  /** Those to which a failing Job has not brought its change. */
+  /** The bundles that did not get its change because a Job fails. */
   readonly heldBack: readonly string[];
-  /** The Markdown of its living comment; "" if it has none. */
+  /** The Markdown of its comment, which is edited in place; "" if it has none. */
   readonly comment: string;
   /** Absent unless the statuses have `scope: apps`. */
   readonly status?: { readonly state: string; readonly description: string } | undefined;
@@ -66,7 +67,7 @@ export interface LoggedEvent {
   };
 }
 
-/** `of` is absent if the number stands bare. */
+/** `of` is absent if the version is shown without a chart or image name. */
 export interface OwnVersion {
   readonly version: string;
   readonly of?: string | undefined;
@@ -104,7 +105,7 @@ export interface JsonStage extends Place {
   readonly bundles?: readonly (JsonStage & { readonly app: string; readonly bundle: string })[] | null;
 }
 
-/** A world at rest, and all that Signalman says of it. */
+/** A world in a steady state, and everything that Signalman reports about it. */
 export interface Outputs {
   readonly truths: readonly TrueApp[];
   readonly reported: readonly Reported[];
@@ -120,11 +121,13 @@ export interface Outputs {
   readonly board: readonly { readonly name: string; readonly stages: readonly BoardStage[] }[];
 }
 
-/** An app as the board has it. The other outputs are held against this, and its health against the truth. */
+/**
+ * An app as the board shows it. The other outputs are compared with this, and its health is compared with the simulated world.
+ */
 export interface Described {
   readonly truth: TrueApp;
   readonly name: string;
-  /** "" if the board names clusters in its place. */
+  /** "" if the board names clusters instead. */
   readonly stage: string;
   readonly cell: BoardStage;
 }

@@ -5,14 +5,15 @@ import { bundles } from "../bundles/estate.ts";
 import { app } from "../bundles/pod-estate.ts";
 import { deploysMs, startStory } from "./agreement-story.ts";
 
-// These layouts are made up, after those of public repositories in which an owner would not accept a name, a place or a number.
+// These layouts are invented. They are modeled on public repositories in which the reported name, location or version would be
+// unacceptable to the owner.
 
 const settings = (folder: string, value: string) => ({
   [`${folder}/fleet.yaml`]: "{}\n",
   [`${folder}/main.yaml`]: stringify({ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "main" }, data: { value } }),
 });
 
-/** A remote chart. Its release is named like the chart, unless `more` says otherwise. */
+/** A remote chart. Its release has the chart's name, unless `more` overrides it. */
 const chart = (folder: string, reference: string, more: object = {}) => {
   const [name, version] = reference.split(" ");
   const helm = { releaseName: name, repo: "https://charts.example.test", chart: name, version, ...more };
@@ -31,7 +32,7 @@ describe("names", () => {
     },
   };
 
-  test("two Bundles whose names Fleet has cut are named by their folders, also after a restart", async () => {
+  test("two Bundles whose names Fleet has truncated are named by their folders, also after a restart", async () => {
     await using it = await startStory(town);
     const [reindex, vacuum] = ["nightly-housekeeping-plans-reindex", "nightly-housekeeping-plans-vacuum"];
     await it.merge("Start at two", settings(`${plans}/vacuum`, "two"), deploysMs);
@@ -64,8 +65,8 @@ describe("names", () => {
   });
 });
 
-describe("places", () => {
-  test("an app in both of Fleet's workspaces is placed by its clusters", async () => {
+describe("locations", () => {
+  test("an app in both of Fleet's workspaces is located by its clusters", async () => {
     const gateway = { name: "gateway", paths: ["infra/gateway"] };
     const files = chart("infra/gateway", "gateway 4.12.1");
     await using it = await startStory({ files, gitRepos: [gateway, { ...gateway, namespace: "fleet-local" }] });
@@ -99,7 +100,7 @@ describe("places", () => {
     ]);
   });
 
-  test("a commit status says the stage if its GitRepo does not", async () => {
+  test("a commit status names the stage if its GitRepo's name does not", async () => {
     const files = bundles({ "envs/dev/tickets": "acme/tickets:4", "envs/prod/tickets": "acme/tickets:4" });
     await using it = await startStory({ files, gitRepos: [{ name: "museum", paths: ["envs"], cluster: "c1" }] });
     const { sha } = await it.merge("Five", bundles({ "envs/dev/tickets": "acme/tickets:5" }), deploysMs);
@@ -108,7 +109,7 @@ describe("places", () => {
   });
 });
 
-describe("numbers", () => {
+describe("versions", () => {
   const inValues = (name: string, tag: string) => ({ values: { image: { repository: `acme/${name}`, tag } } });
   const archive = (version: string) => ({
     "apps/archive/main.yaml": `apiVersion: operators.example.test/v1\nkind: Cluster\nspec:\n  imageName: acme/tablebase:${version}\n`,
@@ -128,7 +129,7 @@ describe("numbers", () => {
     "apps/archive/nightly.yaml": stringify({ apiVersion: "batch/v1", kind: "CronJob", spec: { jobTemplate: nightly } }),
   };
 
-  test("a number stands bare only if it is the app's, and any other says whose it is", async () => {
+  test("only the app's own version is unqualified, and any other version names its chart or image", async () => {
     await using it = await startStory({ files, gitRepos: [{ name: "town", paths: ["apps"], cluster: "c1" }] });
     const { sha } = await it.merge("Ship logs", app("diary", "acme/keystore:8-slim", "acme/diary", "acme/shipper"), deploysMs);
     await it.merge("Take the spring release", chart("apps/wiki", "wiki 2.2.0"), deploysMs);
@@ -147,7 +148,7 @@ describe("numbers", () => {
     expect(it.headline(3)).toBe("✅ archive is deployed to c1");
   });
 
-  test("a tag that a commit sets in the values is the app's, and says where it is from", async () => {
+  test("a tag that a commit sets in the values is the app's version, and names its source", async () => {
     await using it = await startStory({ files, gitRepos: [{ name: "town", paths: ["apps"], cluster: "c1" }] });
     await it.merge("Spring tides", chart("apps/tides", "tides 5.1.2", inValues("tides", "2.11.0")), deploysMs);
     expect((await it.agreed()).table("APP", "VERSION")).toContain("tides | 2.11.0 (set in values)");

@@ -1,9 +1,9 @@
 import { type Described, type Finding, isSamePlace, type LoggedEvent, type Outputs, type Reported } from "./agreement-data.ts";
 import { hasClusters, hasWord, miscaused, misnumbered, repeatsName, type Subject, subjectsOf } from "./agreement-words.ts";
 
-// A message is a past fact. So the law reads only the last event about an app, and what its last change was told.
+// A message describes the past. So the check reads only the last event about an app, and what was reported for its last change.
 
-/** An agent reports within this time. An event that came earlier after a change may be about the trouble before it. */
+/** An agent reports within this time. An event sent sooner after a change may be about the previous problem. */
 const noticeMs = 60_000;
 
 const isFailing = ({ truth }: Described) => Object.keys(truth.troubles).length > 0;
@@ -27,9 +27,9 @@ export function* inEvents(app: Described, { events }: Outputs, all: readonly Des
   yield* inSubjects(subjectsOf(sentence), app, names);
   yield* repeatsName(summary, app);
   if (stage !== app.stage) yield ["stage", `has the stage "${stage}", and the board "${app.stage}"`];
-  // Without a stage, a failure or its end may name only the clusters that had it.
+  // Without a stage, a failure or its recovery may name only the clusters that failed.
   if (app.stage !== "" || last.type === "AppDeployed") yield* misplaced(sentence, app, last.type === "AppDeployed");
-  // A failure that only gets worse is not told again.
+  // A failure that only gets worse is not reported again.
   if (last.type !== "AppFailed" || !isFailing(app) || Date.parse(last.timestamp) < truth.changedMs + noticeMs) return;
   if (apps.length > 1) return;
   yield* miscaused(cause.join(": "), app);
@@ -57,7 +57,7 @@ function* inSubjects(subjects: readonly Subject[], app: Described, names: readon
   if (findings.every((it) => it.length > 0)) yield* findings.flat();
 }
 
-/** `isOwnSuccess`: the sentence speaks for one GitRepo, and so may not claim the clusters that others have in its stage. */
+/** `isOwnSuccess`: the sentence is about one GitRepo, so it must not include the clusters of other GitRepos in its stage. */
 function* misplaced(sentence: string, { truth, stage, cell }: Described, isOwnSuccess = false): Iterable<Finding> {
   const place = isOwnSuccess ? cell.name : cell.name.replace(` (${truth.clusters.join(", ")})`, "");
   const places = stage === "" ? truth.clusters : [place];
@@ -65,7 +65,7 @@ function* misplaced(sentence: string, { truth, stage, cell }: Described, isOwnSu
     yield ["stage", `says "${sentence}", not ${places.join(" and ")}`];
 }
 
-/** What the app's last change was told here, and the apps that the same pull request changed in `places`. */
+/** What was reported here for the app's last change, and the apps that the same pull request changed in `places`. */
 function lastReport({ truth }: Described, { reported }: Outputs, all: readonly Described[]) {
   const ofChange = reported.filter((it) => it.number === truth.lastChange?.number);
   const report = ofChange.find((it) => isSamePlace(it, truth));
@@ -82,8 +82,8 @@ interface Verdict {
 }
 
 /**
- * A change that cannot run is not green. One whose apps all run well, as it left them, is not red. Nothing is asked of a change
- * whose app fell ill by itself, because it may have been deployed long before.
+ * A change that cannot run must not be green. A change whose apps are all healthy and unchanged since must not be red. A change
+ * whose app became unhealthy by itself is not checked, because it may have been deployed long before.
  */
 function* misjudged({ text, isGreen, isRed, cause }: Verdict, app: Described, changed: readonly Described[]): Iterable<Finding> {
   const { number, isBroken, isHeld } = app.truth.lastChange!;
@@ -105,14 +105,14 @@ export function* inComment(app: Described, outputs: Outputs, all: readonly Descr
   const [, icon = "", text = ""] = /^### (\S+) (.*)/m.exec(open) ?? [];
   const subjects = subjectsOf(text);
   const names = [...new Set(report.everywhere.map((it) => it.name))];
-  // A new app that is held up has no Bundle that could name it. One comment speaks for all of its GitRepos.
+  // A new app that is blocked has no Bundle to take its name from. One comment covers all of its GitRepos.
   const gitRepos = app.truth.lastChange!.isHeld ? report.everywhere.map((it) => it.truth.gitRepo) : [];
   yield* inSubjects(subjects, app, [...names, ...gitRepos]);
   // The list is about the whole rollout, which may have brought other changes too.
   for (const [, name] of open.matchAll(/\b(?:adds|changes|removes) `([^`]+)`/g))
     if (!all.some((it) => it.name === name)) yield ["name", `lists ${name}`];
   for (const other of all) yield* repeatsName(open, other);
-  // A first line claims no stage that is in doubt, and no GitRepo that got a change only together with its undoing.
+  // A first line omits a stage that is uncertain, and a GitRepo that got a change only together with its revert.
   const isSkipped = app.truth.lastChange!.isUndoing && !hasWord(open.replaceAll("/", " "), app.truth.gitRepo);
   if (icon === "✅" && !open.includes("in one rollout") && !isSkipped && subjects.some((it) => it.name === app.name))
     yield* misplaced(text, app);

@@ -32,7 +32,7 @@ const outputs = {
 
 const otherCause = [/not ready since[^"\\]*?0\/1/g, "ConfigMap house/pay differs in data.value"] as const;
 
-test("the law finds nothing in the outputs as they are", () => {
+test("the agreement check finds nothing in the unaltered outputs", () => {
   expect(disagreements(honest)).toEqual([]);
 });
 
@@ -70,7 +70,7 @@ test.each<[Question, keyof typeof outputs, RegExp, string]>([
   ["change", "the event", /"number":1/g, '"number":3'],
   ["change", "the comment", /wiki [^"]{1,20} is deployed to staging/g, "$& and prod"],
   ["change", "the commit status", /^null$/g, '{"state":"success","description":"wiki deployed to 1/1 clusters"}'],
-])("sabotage: the law finds another %s in %s", (...[question, output, pattern, replacement]) => {
+])("sabotage: the agreement check detects a different %s in %s", (...[question, output, pattern, replacement]) => {
   const alter: Alter = (value) => JSON.parse(JSON.stringify(value).replaceAll(pattern, replacement)) as typeof value;
   const before = new Set(disagreements(honest));
   const found = disagreements({ ...honest, ...outputs[output](alter) }).filter((it) => !before.has(it));
@@ -87,11 +87,11 @@ test.each<[string, (it: Outputs) => Partial<Outputs>]>([
   ],
   ["the chat does not mention the author of #3", () => ({ mentions: [{ number: 3, isMentioned: false }] })],
   ["#1: the chat mentions an author whom no failure cites", () => ({ mentions: [{ number: 1, isMentioned: true }] })],
-])("sabotage: the law finds that %s", (finding, alter) => {
+])("sabotage: the agreement check detects that %s", (finding, alter) => {
   expect(disagreements({ ...honest, ...alter(honest) })).toContainEqual(expect.stringMatching(`^blame: .*${finding}`));
 });
 
-test("sabotage: the law finds a change behind a failed Job that has heard nothing", async () => {
+test("sabotage: the agreement check detects an unreported change that a failed Job blocks", async () => {
   await using it = await startStory({ files: apps("cart", "pay") });
   await it.merge("Tidy", { "apps/cart/fleet.yaml": "a: [\n" });
   await it.merge("Pay", bundles({ "apps/pay": "acme/pay:2" }));

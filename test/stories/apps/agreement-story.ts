@@ -24,7 +24,7 @@ export async function startStory(options: EstateOptions, filter = "true") {
       );
       return [verdictOf(it.comment(number)), ...texts.sort()].filter(Boolean);
     },
-    /** Judges the story by the law, and lets it go on, so that one run shows all findings. Returns what the outputs say. */
+    /** Runs the agreement check without stopping the story, so that one run shows all findings. Returns the outputs. */
     async agreed() {
       const outputs = await gather(it);
       expect.soft(disagreements(outputs)).toEqual([]);

@@ -14,7 +14,7 @@ export function hasClusters(text: string, clusters: readonly string[]): boolean 
 
 export interface Subject {
   readonly name: string;
-  /** Absent if the text gives no number. */
+  /** Absent if the text gives no version. */
   readonly version?: OwnVersion | undefined;
   readonly stage?: string | undefined;
 }
@@ -47,19 +47,22 @@ export function versionText(own: OwnVersion | undefined): string {
   return [own?.of, own?.version].filter(Boolean).join(" ");
 }
 
-/** Whose number this is: "chart", or the image's short name. */
+/** What this version belongs to: "chart", or the image's short name. */
 export function ownerOf({ kind, name }: ListedVersion): string {
   return kind === "chart" ? kind : name.split("/").at(-1)!;
 }
 
-/** True if the app has this number, and the number is of the owner that is named. A bare one must be the app's own. */
+/**
+ * True if the app has this version, and the version belongs to the named chart or image. An unqualified version must be the app's
+ * own.
+ */
 export function isAmong({ version, of }: OwnVersion, app: string, versions: readonly ListedVersion[] = []): boolean {
   const isOwn = (it: ListedVersion) =>
     it.kind === "pin" || (it.kind === "image" && (ownerOf(it) === app || (it.name === "" && it.isSetInValues === true)));
   return versions.some((it) => it.version === version && (of === undefined ? isOwn(it) : ownerOf(it) === of && !isOwn(it)));
 }
 
-/** A message may leave the version out, or name a part that moved. Any other number must be the board's. */
+/** A message may omit the version, or name a component whose version changed. Any other version must match the board. */
 export function* misnumbered({ version }: Subject, { name, cell }: Described): Iterable<Finding> {
   if (version === undefined || versionText(version) === versionText(cell.ownVersion)) return;
   if (version.of !== undefined && isAmong(version, name, cell.current.versions)) return;
@@ -73,7 +76,7 @@ const signs: Readonly<Record<Trouble, RegExp>> = {
   edited: /differs in/,
 };
 
-/** A cause names at least one trouble that the app has now, and none that it does not have. */
+/** A cause names at least one problem that the app has now, and none that it does not have. */
 export function* miscaused(cause: string, { truth }: Described): Iterable<Finding> {
   const present = new Set<string>(Object.values(truth.troubles));
   const said = Object.entries(signs).flatMap(([trouble, sign]) => (sign.test(cause) ? trouble : []));
@@ -87,7 +90,7 @@ export function* repeatsName(text: string, { truth, name }: Described): Iterable
 }
 
 export interface StatusRow {
-  /** With those of the line "Same for all". An empty cell is "". */
+  /** Includes the cells of the line "Same for all". An empty cell is "". */
   readonly cells: Readonly<Record<string, string>>;
   readonly notes: string;
 }

@@ -16,7 +16,7 @@ test("an app whose name begins with a stage word keeps it, and a filter on that 
   expect(it.alerts.map(({ summary }) => summary)).toEqual([expect.stringContaining(": canary-checker 2 is degraded")]);
 });
 
-describe('a pager with the filter stage == "prod" hears of prod alone', () => {
+describe('a pager with the filter stage == "prod" gets only events for prod', () => {
   const files = bundles({ one: "acme/shop:1", other: "acme/shop:1" });
   const both = (image: string) => bundles({ one: image, other: image });
   const named = [
@@ -119,7 +119,7 @@ describe.each([
   /** Two minutes, and the few seconds that an agent needs to notice. */
   const showsMs = 135_000;
 
-  test("a Deployment that is deleted after an edit by hand becomes the cause", async () => {
+  test("a Deployment that is deleted after a manual edit becomes the cause", async () => {
     await using it = await startStory(options);
     it.stage.fleet.setWhole(on("c1"), false);
     await it.pass();
@@ -142,7 +142,7 @@ describe.each([
     expect(await causes()).toEqual(["is missing", "is missing"]);
   });
 
-  test("the failing clusters follow a crash that spreads, and that then leaves the first", async () => {
+  test("the list of failing clusters is updated when a crash spreads, and when the first cluster recovers", async () => {
     await using it = await startStory(options);
     it.stage.fleet.setHealthy(on("c1"), false);
     await it.pass();
@@ -157,7 +157,7 @@ describe.each([
   });
 });
 
-test("a fix that fails too is told, although another app's commit comes before its deadline", async () => {
+test("a fix that also fails is reported, although another app's commit arrives before its deadline", async () => {
   await using it = await startStory({ files: apps("cart", "mail") });
   await it.merge("Typo", bundles({ "apps/mail": "acme/mail:2.l" }), failsMs);
   await it.merge("Fix", bundles({ "apps/mail": "acme/mail:3.l" }));

@@ -5,11 +5,11 @@ import { type Described, type Finding, isSamePlace, type Outputs, type TrueApp }
 import { inComment, inEvents, inStatus } from "./agreement-messages.ts";
 import { hasClusters, hasWord, isAmong, miscaused, repeatsName, statusTable, versionText } from "./agreement-words.ts";
 
-// The law: whenever a story rests, its comment, status, App event, `status` and the board's data agree on each app's name, stage,
-// own version, health and cause, and cite and blame the same changes. The board and the cited changes are held against the simulated
-// world, and everything else against the board. Nothing here imports the product.
+// The agreement check: whenever a story reaches a steady state, its comment, status, App event, `status` and the board's data
+// agree on each app's name, stage, own version, health and cause, and cite and blame the same changes. The board and the cited
+// changes are compared with the simulated world, and everything else with the board. Nothing here imports the product.
 
-/** Each finding begins with its question: `version: house-apps-cart in prod: status says …`. */
+/** Each finding begins with its category: `version: house-apps-cart in prod: status says …`. */
 export function disagreements(outputs: Outputs): readonly string[] {
   const all = outputs.truths.flatMap((it) => describedOf(it, outputs) ?? []);
   const checks = {
@@ -39,13 +39,15 @@ function describedOf(truth: TrueApp, { board }: Outputs): Described | undefined 
       app === `${truth.namespace}/${truth.gitRepo}` && target === truth.target && bundle === truth.bundle,
   );
   if (found === undefined) return undefined;
-  // Several GitRepos in one stage each have their clusters after its name.
+  // If several GitRepos share a stage, each lists its clusters after the stage's name.
   const stage = found.cell.name.replace(` (${truth.clusters.join(", ")})`, "").replace(` (${truth.target})`, "");
   const hasStage = !stage.endsWith(" clusters") && !truth.clusters.some((it) => hasWord(stage, it));
   return { ...found, truth, stage: hasStage ? stage : "" };
 }
 
-/** While the Job fails, a GitRepo's only bundle has the Job's failure. One of several is only behind. */
+/**
+ * While the Job fails, a GitRepo's only bundle has the Job's failure. If the GitRepo has several bundles, each is only behind.
+ */
 function statesOf({ truth, cell }: Described): readonly string[] {
   if (truth.isRemoved) return ["removed"];
   if (truth.jobFails && cell.bundle === undefined) return ["failed"];
@@ -126,7 +128,7 @@ function* inJson(app: Described, { statusJson }: Outputs): Iterable<Finding> {
   const { state, cause, clusters } = own.current;
   const failing = Object.keys(truth.troubles).length;
   if (!isItsPlace(own.name, app)) yield ["stage", `says "${own.name}", and the board "${cell.name}"`];
-  // JSON has the stored state. That an app is behind stands beside it, as its trouble.
+  // JSON has the stored state. That an app is behind is reported separately, as its problem.
   if (state !== (cell.state === "behind" ? "deployed" : cell.state))
     yield ["health", `says ${state}, and the board ${cell.state}`];
   // The counts of a GitRepo whose Job fails are about a commit that no cluster has.

@@ -17,7 +17,7 @@ const layouts = [
 ] as const;
 const gitRepos = [{ name: "cart", paths: ["apps"] }];
 
-test.each(layouts)("%s: a harmless change to an app that already fails is no message and no page", async (_, files) => {
+test.each(layouts)("%s: a harmless change to an app that already fails causes no message and no page", async (_, files) => {
   await using it = await startStory({ files, gitRepos });
   await it.merge("Typo", typo, failsMs);
   expect([it.chat(), it.newPosts("/pagerduty").length]).toEqual([
@@ -50,7 +50,7 @@ test.each(layouts)("%s: two changes that fail in one rollout are both cited and 
   await it.agreed();
 });
 
-test("a warning cites each change whose comment shows the fault", async () => {
+test("a warning cites each change whose comment shows the error", async () => {
   await using it = await startStory({ files: app("cart", "acme/cart:1"), gitRepos, workloadAccess: everyCluster });
   it.stage.fleet.setPaused("cart", true);
   await it.merge("Typo", app("cart", "acme/cart:2.l"), 30_000);
@@ -79,7 +79,7 @@ test("six apps that go down soon after one change mention its author in the chat
   await it.agreed();
 });
 
-test("a Bundle that is deleted after its stage has returned behind a failed Job blames no change", async () => {
+test("a Bundle that is deleted after its stage has returned during a Job failure blames no change", async () => {
   await using it = await startShop();
   it.fleet.setClusterLabels("c1", {});
   await it.pass(deploysMs);

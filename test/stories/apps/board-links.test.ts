@@ -58,7 +58,7 @@ test("a failure links to its app in every preset, and a success does not", async
   expect(it.leadAt(link)).toEqual(["pay 1 2 failed staging", "pay 1 2 failed prod", immutable]);
 });
 
-test("a status' page leads with the commit's own app, and then has the sick neighbour", async () => {
+test("the page linked from a status shows the commit's own app first, and then the other, unhealthy app", async () => {
   await using it = await start();
   const red = await it.merge("Accept gift cards", broken("pay"), deploysMs);
   const green = await it.merge("Round the totals", bundles({ "apps/cart": "acme/cart:2" }), deploysMs);
@@ -74,7 +74,7 @@ test("a status' page leads with the commit's own app, and then has the sick neig
   expect(it.leadAt(`${boardUrl}?app=pay`)).toEqual([]);
 });
 
-test("a status for all clusters is red for staging alone, and so is its page", async () => {
+test("a status for all clusters is red if only staging fails, and so is its page", async () => {
   await using it = await start();
   it.deleteWorkload("wiki", "c2");
   const files = { ...bundles({ "apps/pay": "acme/pay:2" }), "apps/pay/staging.yaml": "tag: 2.l\n" };
@@ -85,7 +85,7 @@ test("a status for all clusters is red for staging alone, and so is its page", a
   expect(it.leadAt(it.statusLink(sha))).toContain("pay 1 2 deployed prod");
 });
 
-test("a status' page is never green while its status is not", async () => {
+test("the page linked from a status is green only if the status is", async () => {
   await using it = await start();
   const { sha } = await it.merge("Start slowly", bundles({ "apps/cart": "slow/cart:2" }), 0);
   const seen = new Set<string>();

@@ -29,7 +29,7 @@ async function silence(it: TroubledFleet, cluster: string): Promise<void> {
   await it.minutes(50);
 }
 
-/** For each request about a silent cluster at that path: the apps that it names. */
+/** For each request about an offline cluster at that path: the apps that it names. */
 function named({ posts }: TroubledFleet, path: string): readonly string[] {
   const bodies = posts.filter((it) => it.path === `/${path}`).map((it) => JSON.stringify(it.body));
   return bodies
@@ -51,7 +51,7 @@ test.each([
   ["c3", ["cart"], []],
   ["c4", [], ["pay"]],
   ["c1", [], []],
-])("two overrides add a pager of one name, and %s goes silent", async (cluster, one, two) => {
+])("two overrides add a pager with the same name, and %s goes offline", async (cluster, one, two) => {
   await using it = await start(twoTeams);
   await silence(it, cluster);
   expect([named(it, "one"), named(it, "two"), named(it, "all").length]).toEqual([one, two, 1]);
@@ -73,13 +73,13 @@ test.each([
   ["a selector", { all: { gitRepos: { names: ["cart"] }, destinations: [chat("all")] } }],
   ["an override with another URL", { all: { destinations: [chat("all")] }, pay: override("pay", chat("two")) }],
   ["an override that mutes", { all: { destinations: [chat("all")] }, pay: override("pay", { name: "own", suspend: true }) }],
-])("pay is not named after %s has taken it from the receiver", async (_, notifications) => {
+])("pay is not named after %s has removed it from the receiver", async (_, notifications) => {
   await using it = await start(notifications);
   await silence(it, "c2");
   expect(named(it, "all")).toEqual(["cart"]);
 });
 
-test("a default without a filter gets a cluster whose apps are all muted or moved, and names none", async () => {
+test("a default without a filter reports a cluster whose apps are all muted or moved, and names no app", async () => {
   await using it = await start({ all: { destinations: [chat("all")] }, pay: override("pay", chat("two")) });
   it.fleet.annotateGitRepo("cart", { "signalman.dev/suspend": "true" });
   await silence(it, "c2");
@@ -113,7 +113,7 @@ test.each([
   expect([named(it, "all"), named(it, "one")]).toEqual([["pay"], expected]);
 });
 
-test("a suspended default with a selector also suspends an override that lists only the events of clusters", async () => {
+test("a suspended default with a selector also suspends an override that lists only cluster events", async () => {
   const all = { gitRepos: { names: ["cart"] }, suspend: true, destinations: [chat("all")] };
   await using it = await start({ all, cart: override("cart", chat("one", { events: ["ClusterOffline"] })) });
   await silence(it, "c2");
@@ -132,7 +132,7 @@ const inProd = {
 };
 
 test.each([false, true])(
-  "a silent cluster that leaves the pager's target gets its resolve there (restart: %s)",
+  "an offline cluster that leaves the pager's target has its alert resolved there (restart: %s)",
   async (restarts) => {
     await using it = await start({ all: inProd });
     await silence(it, "c2");
@@ -155,7 +155,7 @@ test("a cluster that has left the pager's target does not keep the alert of the 
   expect(actions(it, "one")).toEqual(["trigger", "resolve"]);
 });
 
-test("a silent cluster pages once a label makes it production", async () => {
+test("an offline cluster pages once a label makes it production", async () => {
   await using it = await start({});
   await silence(it, "c1");
   expect(it.calls()).toEqual([]);
@@ -164,7 +164,7 @@ test("a silent cluster pages once a label makes it production", async () => {
   expect(it.calls()).toEqual(["open"]);
 });
 
-test("a cluster that returns and goes silent again while the pager is suspended pages again", async () => {
+test("a cluster that returns and goes offline again while the pager is suspended pages again", async () => {
   await using it = await start({ all: inProd });
   await silence(it, "c2");
   await it.stage.notify("all", { ...inProd, suspend: true });

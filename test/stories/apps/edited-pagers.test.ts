@@ -42,7 +42,7 @@ describe.each([
   test.each([
     [["pay"], ["cart", "mail", "shop"]],
     [["cart", "mail", "shop"], ["pay"]],
-  ])("the alert outlasts the recovery of %j, and ends with %j", async (first, last) => {
+  ])("the alert stays open after the recovery of %j, and is resolved with %j", async (first, last) => {
     await using it = await startOutage(four);
     await it.stage.notify("pay", forPay(destination));
     expect(await recover(it, ...first)).toEqual([open]);
@@ -52,13 +52,13 @@ describe.each([
 });
 
 describe("a GitRepo that the pager no longer selects", () => {
-  test("neither ends a shared alert nor keeps it open", async () => {
+  test("neither resolves a shared alert nor keeps it open", async () => {
     await using it = await startOutage(four);
     await it.stage.notify("pagerduty", allBut("pay"));
     expect([await recover(it, "cart"), await recover(it, "mail", "shop")]).toEqual([[open], [ended]]);
   });
 
-  test("ends a shared alert whose last member it is, also after an edit while Signalman is down", async () => {
+  test("resolves a shared alert if it is the last member, also after an edit while Signalman is down", async () => {
     await using it = await startOutage(four);
     await recover(it, "cart", "mail", "shop");
     it.stage.kill();
@@ -67,7 +67,7 @@ describe("a GitRepo that the pager no longer selects", () => {
     expect(it.calls()).toEqual([ended]);
   });
 
-  test("still gets the resolve that has waited for the pager", async () => {
+  test("still sends the resolve that was queued while the pager was down", async () => {
     await using it = await startOutage(["pay"]);
     it.answerWith(() => ({ status: 503, headers: {}, body: "" }));
     await recover(it, "pay");
@@ -78,7 +78,7 @@ describe("a GitRepo that the pager no longer selects", () => {
   });
 });
 
-test("an alert resolves when the override that has added its pager is deleted, and none when the Notification is", async () => {
+test("deleting the override that added a pager resolves its alert, but deleting the Notification resolves none", async () => {
   await using it = await startOutage(["cart"]);
   await it.stage.notify("pay", forPay({ ...pagerAt("team"), name: "team" }));
   it.takeDown(["pay"]);
@@ -127,7 +127,7 @@ test("an outage that outlasts a suspension does not page again", async () => {
   expect([it.calls(), await recover(it, ...four)]).toEqual([[open], [ended]]);
 });
 
-test("an outage that only a chat has got pages when the destination becomes a pager", async () => {
+test("an outage that was only posted to a chat pages when the destination becomes a pager", async () => {
   const asChat = { destinations: [{ name: "pagerduty", webhook: { preset: "slack", url: url("chat") } }] };
   await using it = await startOutage(["pay"], asChat);
   await it.stage.notify("pagerduty", pager);
@@ -160,7 +160,7 @@ describe("the same pager gets no second page", () => {
     }
   });
 
-  test("but the former target still pages for an outage of its own", async () => {
+  test("but the previous target still pages for its own outage", async () => {
     await using it = await startOutage(["pay"]);
     await it.stage.notify("pagerduty", inTarget("prod"));
     it.setHealthy("pay", "c1", false);
@@ -177,7 +177,7 @@ describe("a pager gets another URL and keeps its Secret", () => {
   test.each([
     ["first", ["trigger", "resolve"]],
     ["second", ["trigger"]],
-  ])("the Secret then has the %s key, and the former URL gets %j", async (key, expected) => {
+  ])("the Secret then has the %s key, and the previous URL gets %j", async (key, expected) => {
     await using it = await startFiveApps();
     it.stage.readSecret = () => "first";
     await it.stage.notify("pagerduty", { destinations: [pagerAt("pagerduty", { auth })] });
@@ -192,7 +192,7 @@ describe("a pager gets another URL and keeps its Secret", () => {
   });
 });
 
-test("a former receiver that rejects its resolve does not make the Notification fail", async () => {
+test("a previous receiver that rejects its resolve does not make the Notification fail", async () => {
   await using it = await startOutage(["pay"]);
   it.answerWith(() => ({ status: 404, headers: {}, body: "" }));
   await it.stage.notify("pagerduty", allBut("pay"));
@@ -213,7 +213,7 @@ test("a pager that rejects the resolve of a deleted GitRepo makes the Notificati
   expect(it.stage.reports.get("pagerduty")?.failing?.code).toBe("NotFound");
 });
 
-test("a chat whose URL was edited gets nothing more at the former one", async () => {
+test("a chat whose URL was edited gets nothing more at the previous URL", async () => {
   await using it = await startOutage(["pay"]);
   it.told();
   const [{ webhook, ...destination }] = shipped("slack").destinations as [ReturnType<typeof shipped>["destinations"][number]];

@@ -9,8 +9,8 @@ const unreadable = (app: string) => ({ [`apps/${app}/fleet.yaml`]: "dependsOn: [
 const readable = (app: string) => ({ [`apps/${app}/fleet.yaml`]: "{}\n" });
 const error = "invalid fleet.yaml: line 1: did not find expected ',' or ']'";
 
-describe("Fleet 0.16 writes no Bundle beside a folder that it cannot read", () => {
-  test("a later merge hears at once who holds it up, nobody is called again, and the repair deploys it", async () => {
+describe("Fleet 0.16 writes no Bundle if it cannot read one folder", () => {
+  test("a later merge immediately shows what blocks it, does not page again, and is deployed by the fix", async () => {
     await using it = await startStory({ files });
     await it.merge("Tidy", unreadable("cart"));
     it.chat();
@@ -28,7 +28,7 @@ describe("Fleet 0.16 writes no Bundle beside a folder that it cannot read", () =
     await it.agreed();
   });
 
-  test("a change that was held up answers for its own failure after the repair", async () => {
+  test("a blocked change is blamed for its own failure after the fix", async () => {
     await using it = await startStory({ files });
     await it.merge("Tidy", unreadable("cart"));
     await it.merge("Pay", release("pay", "nowhere/pay:2"));
@@ -38,7 +38,7 @@ describe("Fleet 0.16 writes no Bundle beside a folder that it cannot read", () =
     await it.agreed();
   });
 
-  test("the chat hears that it has failed, also if its app fell ill while it was held up", async () => {
+  test("a blocked change's failure is posted, even if its app became unhealthy while it was blocked", async () => {
     await using it = await startStory({ files });
     await it.merge("Tidy", unreadable("cart"));
     for (const cluster of ["c1", "c2"]) it.setHealthy("pay", cluster, false);
@@ -47,7 +47,7 @@ describe("Fleet 0.16 writes no Bundle beside a folder that it cannot read", () =
     expect(it.chat()).toContain("❌ A change to pay failed on c1 and c2 · Pay by author2 <@U2>");
   });
 
-  test("a change of another fleet.yaml is not blamed, also if the one at fault is older than the install", async () => {
+  test("a change of another fleet.yaml is not blamed, even if the broken one is older than the install", async () => {
     await using it = await startEstate({ files, isSilent: true });
     await it.merge("Tidy", unreadable("cart"));
     await it.merge("Wiki", release("wiki"));
@@ -56,11 +56,11 @@ describe("Fleet 0.16 writes no Bundle beside a folder that it cannot read", () =
     expect(it.rows(3)).toEqual(["⚠️ Blocked"]);
   });
 
-  test("a change that is held up costs a status, a head and a comment, however many wait", async () => {
+  test("a blocked change costs requests for a status, a head and a comment, however many are waiting", async () => {
     await using it = await startStory({ files });
     await it.merge("Tidy", unreadable("cart"));
     const costs: number[] = [];
-    // By default the chat also asks for the branch's head every five minutes, whatever is merged.
+    // By default, the chat also requests the branch's head every five minutes, regardless of merges.
     await it.stage.notify("slack", plain(shipped("slack", { events: ["AppDeployed", "AppFailed"] })));
     for (let count = 1; count <= 10; count += 1) {
       const before = it.stage.requests;
@@ -70,7 +70,7 @@ describe("Fleet 0.16 writes no Bundle beside a folder that it cannot read", () =
     expect([new Set(costs), it.headline(11)]).toEqual([new Set([9]), "⚠️ pay is blocked by #1"]);
   });
 
-  test("a status for the whole GitRepo names the commit that holds it up", async () => {
+  test("a status for the whole GitRepo names the commit that blocks it", async () => {
     await using it = await startStory({ files, status: {} });
     const { sha } = await it.merge("Tidy", unreadable("cart"));
     await it.merge("Pay", release("pay"));
@@ -80,7 +80,7 @@ describe("Fleet 0.16 writes no Bundle beside a folder that it cannot read", () =
 
 describe.each(["0.16", "0.17"] as const)("on Fleet %s", (fleetVersion) => {
   test.each([files, apps("cart")])(
-    "a new folder that cannot be read is named as itself, beside a sound change",
+    "a new unreadable folder is reported under its own name, next to a valid change",
     async (before) => {
       await using it = await startStory({ files: before, fleetVersion });
       await it.merge("Coupons", { ...apps("coupons"), ...unreadable("coupons") }, 0);
@@ -97,7 +97,7 @@ describe.each(["0.16", "0.17"] as const)("on Fleet %s", (fleetVersion) => {
     },
   );
 
-  test("when one of two broken folders is repaired, the other holds the rest up", async () => {
+  test("when one of two broken folders is fixed, the other blocks the rest", async () => {
     await using it = await startStory({ files, fleetVersion });
     await it.merge("Tidy cart", unreadable("cart"));
     await it.merge("Tidy wiki", unreadable("wiki"));
@@ -109,7 +109,7 @@ describe.each(["0.16", "0.17"] as const)("on Fleet %s", (fleetVersion) => {
     expect(it.openAlerts()).toHaveLength(1);
   });
 
-  test("a removal is held up, because a Job that fails deletes nothing", async () => {
+  test("a removal is blocked, because a Job that fails deletes nothing", async () => {
     await using it = await startStory({ files, fleetVersion });
     await it.merge("Tidy", unreadable("cart"));
     await it.merge("No wiki", withoutBundle("apps/wiki"), deploysMs);
@@ -123,7 +123,7 @@ describe.each(["0.16", "0.17"] as const)("on Fleet %s", (fleetVersion) => {
 describe("Fleet 0.17 writes the readable Bundles before its Job fails", () => {
   const fleetVersion = "0.17";
 
-  test("each of them is judged by itself, and the unreadable folder still fails", async () => {
+  test("each of them is evaluated separately, and the unreadable folder still fails", async () => {
     await using it = await startStory({ files, fleetVersion });
     await it.merge("Tidy", unreadable("wiki"));
     await it.merge("Cart", release("cart"));
@@ -160,7 +160,7 @@ describe("Fleet 0.17 writes the readable Bundles before its Job fails", () => {
   test.each([
     ["acme/cart:2", /^✅ cart.* and wiki.* are deployed/],
     ["nowhere/cart:2", /^❌ cart.* failed/],
-  ])("a change of a readable and of the unreadable folder needs both: %s", async (image, headline) => {
+  ])("a change to a readable folder and the unreadable folder needs both to be deployed: %s", async (image, headline) => {
     await using it = await startStory({ files, fleetVersion });
     await it.merge("Tidy", unreadable("wiki"));
     await it.merge("Both", { ...release("cart", image), "apps/wiki/more.yaml": "a: 1\n" }, deploysMs);

@@ -7,7 +7,7 @@ const files = apps("cart", "pay", "wiki");
 const image = (app: string, name: string) => bundles({ [`apps/${app}`]: name });
 const removed = (app: string) => withoutBundle(`apps/${app}`);
 
-/** The wiki is sick in prod, and everybody knows. */
+/** The wiki is unhealthy in prod, and that has already been reported. */
 async function besideSickWiki(notifications: Record<string, object> = {}) {
   const it = await startOnCall({ files }, notifications);
   it.deleteWorkload("wiki", "c2");
@@ -16,7 +16,7 @@ async function besideSickWiki(notifications: Record<string, object> = {}) {
   return it;
 }
 
-test("a good merge beside a sick app is announced as deployed, and pages nobody", async () => {
+test("a good merge next to an unhealthy app is announced as deployed, and does not page", async () => {
   await using it = await besideSickWiki();
   await it.merge("Cart", image("cart", "acme/cart:2"), failsMs);
   expect(it.chat()).toEqual([
@@ -26,7 +26,7 @@ test("a good merge beside a sick app is announced as deployed, and pages nobody"
   expect(it.newPosts("/pagerduty")).toHaveLength(1);
 });
 
-test("an app that crashes beside a sick one has its own message and alert, with nobody else's change", async () => {
+test("an app that crashes next to an unhealthy one has its own message and alert, and cites no unrelated change", async () => {
   await using it = await besideSickWiki();
   await it.merge("Cart", image("cart", "acme/cart:2"));
   it.chat();
@@ -39,7 +39,7 @@ test("an app that crashes beside a sick one has its own message and alert, with 
   expect([it.chat(), it.openAlerts()]).toEqual([["✅ pay 1 has recovered in prod"], ["prod/wiki"]]);
 });
 
-test("a broken change names the version that ran and its own author, once, and its fix ends the alert", async () => {
+test("a broken change names the version that ran and its own author, once, and its fix resolves the alert", async () => {
   await using it = await besideSickWiki();
   await it.merge("Pay 2", image("pay", "acme/pay:2"));
   await it.merge("Pay 3", image("pay", "acme/pay:3.l"), 0);
@@ -59,7 +59,7 @@ test("a broken change names the version that ran and its own author, once, and i
   expect(it.openAlerts()).toEqual(["prod/wiki"]);
 });
 
-test("a fix that fails too is told under the open alert", async () => {
+test("a fix that also fails is reported under the open alert", async () => {
   await using it = await startOnCall({ files });
   await it.merge("Wrong", image("pay", "acme/pay:2.l"), failsMs);
   it.chat();
@@ -68,7 +68,7 @@ test("a fix that fails too is told under the open alert", async () => {
   expect(it.alerts).toHaveLength(2);
 });
 
-test("a failure ends once the cluster that failed is healthy, while another still waits for the fix", async () => {
+test("a failure is resolved once the failed cluster is healthy, while another still waits for the fix", async () => {
   await using it = await startOnCall({ files, hasStages: false });
   it.stage.fleet.setClusterOnline("c2", false);
   it.setHealthy("pay", "c1", false);
@@ -90,7 +90,7 @@ test("an alert stays open while its cluster is offline", async () => {
   ]);
 });
 
-test("an app that is uninstalled says so, pages nobody, and ends its own alert", async () => {
+test("an uninstalled app is reported, does not page, and resolves its own alert", async () => {
   await using it = await besideSickWiki();
   await it.merge("Drop pay", removed("pay"));
   expect(it.chat()).toContain("🗑️ pay is uninstalled from prod · Drop pay by author1");
@@ -100,7 +100,7 @@ test("an app that is uninstalled says so, pages nobody, and ends its own alert",
   expect([it.alerts.length, it.openAlerts()]).toEqual([1, []]);
 });
 
-test.each([false, true])("a deleted GitRepo ends its alerts; after a restart: %s", async (restarts) => {
+test.each([false, true])("a deleted GitRepo resolves its alerts; after a restart: %s", async (restarts) => {
   await using it = await besideSickWiki();
   if (restarts) await it.stage.restart();
   it.stage.fleet.removeGitRepo("house");
@@ -112,7 +112,7 @@ test.each([false, true])("a deleted GitRepo ends its alerts; after a restart: %s
   expect([it.openAlerts(), JSON.stringify(streams)]).toEqual([[], expect.not.stringContaining("house")]);
 });
 
-test("a stage that loses its last cluster, or is taken out, ends its alerts and says nothing of its healthy apps", async () => {
+test("a stage that loses its last cluster, or is removed, resolves its alerts and does not report its healthy apps", async () => {
   await using it = await besideSickWiki();
   it.stage.fleet.setClusterLabels("c2", { stage: "staging" });
   await it.pass();
@@ -125,7 +125,7 @@ test("a stage that loses its last cluster, or is taken out, ends its alerts and 
   expect([it.openAlerts(), it.alerts.length]).toEqual([["prod/wiki"], 1]);
 });
 
-test("a change of one stage's values is nothing for the other", async () => {
+test("a change of one stage's values is not reported for the other stage", async () => {
   await using it = await besideSickWiki();
   await it.merge(
     "Staging only",
@@ -135,7 +135,7 @@ test("a change of one stage's values is nothing for the other", async () => {
   expect(it.chat()).toEqual(["✅ A change to cart and wiki is deployed to staging · Staging only by author1"]);
 });
 
-test("a pin to an older commit is a rollback of the apps that it takes back", async () => {
+test("a pin to an older commit is a rollback of the apps whose changes it undoes", async () => {
   await using it = await besideSickWiki();
   await it.merge("Cart", image("cart", "acme/cart:2"));
   it.chat();
@@ -146,7 +146,7 @@ test("a pin to an older commit is a rollback of the apps that it takes back", as
   ]);
 });
 
-test("a failed Job is one alert for each stage, and an app that crashes meanwhile is heard", async () => {
+test("a failed Job opens one alert for each stage, and an app that crashes meanwhile is reported", async () => {
   await using it = await startOnCall({ files });
   await it.merge("Tidy", { "apps/cart/fleet.yaml": "labels2: [\n" }, failsMs);
   expect(it.chat()[0]).toMatch(
@@ -198,7 +198,7 @@ test("the issue recipe opens an issue for each app, and closes it with that app'
   ]);
 });
 
-test("the living message of a change is edited until its outcome, and a failure is also a reply", async () => {
+test("a change's message is edited in place until its outcome, and a failure also posts a reply", async () => {
   await using it = await startOnCall({ files, hasStages: false }, { living: shipped("slack-one-message") });
   await it.merge("Cart", image("cart", "acme/cart:2"), 0);
   await it.merge("Pay", image("pay", "acme/pay:2.l"), failsMs);
@@ -214,7 +214,7 @@ test("the living message of a change is edited until its outcome, and a failure 
   ]);
 });
 
-test("a forced sync is no news, neither for a healthy app nor for a failing one, and a later change still is", async () => {
+test("a forced sync is not reported for a healthy or a failing app, but a later change still is", async () => {
   await using it = await startOnCall(
     { files: apps("cart", "pay", "wiki"), hasStages: false },
     { live: shipped("mattermost-one-message") },
@@ -230,7 +230,7 @@ test("a forced sync is no news, neither for a healthy app nor for a failing one,
   expect(it.chat()).toEqual(["✅ cart 1 → 2 is deployed to c1 and c2 · Cart by author2"]);
 });
 
-test("a forced sync that undoes an edit by hand is that app's recovery", async () => {
+test("a forced sync that undoes a manual edit is that app's recovery", async () => {
   await using it = await startOnCall({ files: apps("cart", "wiki"), hasStages: false });
   it.setWhole("wiki", "c1", false);
   await it.merge("Cart", bundles({ "apps/cart": "acme/cart:2" }), failsMs);

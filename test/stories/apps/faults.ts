@@ -2,7 +2,7 @@ import type { Dice } from "../../../simulator/simulation/dice.ts";
 import { HttpError } from "../../../src/http/http-error.ts";
 import type { OnCall } from "./on-call.ts";
 
-/** After an act: within a poll, the settle time, a grace period, and until all is at rest. */
+/** The pauses after an act: shorter than a poll, the settle time or a grace period, or long enough to reach a steady state. */
 export const pausesMs = [0, 5_000, 25_000, 60_000, 240_000, 700_000];
 export const restMs = 3_000_000;
 
@@ -18,7 +18,7 @@ export async function beginFault(
   return fault;
 }
 
-/** Returns the times until which the receiver, its answers and the git host are out. */
+/** Returns the end times of the outages of the receiver, of its responses and of the git host. */
 export function withOutages(it: OnCall) {
   const outages = { receiverMs: 0, answersMs: 0, hostMs: 0 };
   const { receiver } = it.stage;

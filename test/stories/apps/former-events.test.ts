@@ -22,7 +22,7 @@ async function besideSickWiki(notifications: Record<string, object>) {
   return it;
 }
 
-test("another failing app is news, once, with its own name and cause, and again after its recovery", async () => {
+test("another failing app is reported once, with its own name and cause, and again after its recovery", async () => {
   await using it = await besideSickWiki({ slack: chat });
   for (let round = 0; round < 2; round += 1) {
     it.setHealthy("pay", "c2", false);
@@ -36,7 +36,7 @@ test("another failing app is news, once, with its own name and cause, and again 
   }
 });
 
-test("no message mixes the name, the cause and the author of two apps, and a version before is the one that ran", async () => {
+test("no message mixes the name, cause and author of two apps, and the previous version is the one that ran", async () => {
   await using it = await besideSickWiki({ slack: chat });
   await it.merge("Pay 2", image("pay", "acme/pay:2"), 120_000);
   expect(it.chat()).toEqual([
@@ -58,7 +58,7 @@ test("the advice for a Modified bundle is not given to the author of another", a
   expect([it.rows(1), /comparePatches/.test(it.comment(1))]).toEqual([["⏳ Waiting"], false]);
 });
 
-test("BundleFailed is not repeated for an unrelated commit, and ends when its bundle is deleted", async () => {
+test("BundleFailed is not repeated for an unrelated commit, and is resolved when its bundle is deleted", async () => {
   await using it = await startOnCall(options, { log: log(["BundleFailed", "BundleRemoved"]) });
   for (const app of ["pay", "wiki"]) it.setHealthy(app, "c1", false);
   await it.pass();
@@ -76,7 +76,7 @@ test("BundleFailed is not repeated for an unrelated commit, and ends when its bu
   );
 });
 
-test("an upgrade tells nobody again of the apps that fail already", async () => {
+test("an upgrade does not notify again about apps that already fail", async () => {
   await using it = await besideSickWiki({ slack: chat, log: log(["BundleFailed"]) });
   it.setHealthy("pay", "c1", false);
   await it.pass();
@@ -92,7 +92,7 @@ test("an upgrade tells nobody again of the apps that fail already", async () => 
   expect(it.chat()).toEqual(["❌ cart 1 is degraded on 1 of 2 clusters (house) · Begin by Ada Lovelace"]);
 });
 
-test("the paging recipe is changed as the page on upgrading says, and no alert stays open", async () => {
+test("the paging recipe is changed as the upgrade guide describes, and no alert stays open", async () => {
   const [{ webhook }] = copied("pagerduty").destinations as unknown as [{ webhook: { body: string } }];
   const body = webhook.body.replace("{{alertKey}}", "{{gitRepo.namespace}}/{{gitRepo.name}}/{{target.name}}");
   const former = { events: rolloutEvents, webhook: { ...webhook, body } };
@@ -108,7 +108,7 @@ test("the paging recipe is changed as the page on upgrading says, and no alert s
   expect(it.openAlerts()).toEqual(["/pay"]);
 });
 
-test("an older failure that is told after the commit's own does not call that commit deployed", async () => {
+test("an older failure that is reported after the commit's own failure does not show that commit as deployed", async () => {
   await using it = await startOnCall(options, { log: log(rolloutEvents) });
   it.setHealthy("cart", "c2", false);
   await it.pass(60_000);

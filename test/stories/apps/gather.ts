@@ -8,10 +8,10 @@ import type { Estate, EstateGitRepo } from "../bundles/estate.ts";
 import type { OnCall } from "./on-call.ts";
 import type { LoggedEvent, Outputs, Place, Reported, Trouble, TrueApp } from "./agreement-data.ts";
 
-/** At this width `status` shows the own version alone, and cuts no name. */
+/** At this width, `status` shows only the app's own version, and truncates no name. */
 const width = 200;
 
-/** Collects what the law of agreement reads. The default events are those of `logsApps`. */
+/** Collects what the agreement check reads. The default events are those of `logsApps`. */
 export async function gather(estate: Estate, events: readonly object[] = loggedIn(estate)): Promise<Outputs> {
   const places = estate.gitRepos.flatMap((it) => placesOf(it, estate));
   const board = buildViewForAddress(
@@ -63,7 +63,7 @@ function placesOf({ name, namespace, cluster, paths }: EstateGitRepo, estate: Es
   }));
 }
 
-/** What the place is to run of a folder after each commit. */
+/** What the place should run from a folder after each commit. */
 function releasesOf(path: string, { place, trees }: Deployed) {
   return trees.map((tree) => tree.get(path)).map((it) => it && releaseOn(it, { stage: place.target }));
 }
@@ -81,7 +81,10 @@ function changesOf(path: string, deployed: Deployed): readonly number[] {
 const isReadable = (tree: FleetTree) => outcomesOf(tree).every((it) => it.kind !== "jobFails");
 const isUnreadable = (path: string, tree: FleetTree) => tree.get(path)?.outcome.kind === "jobFails";
 
-/** The index of the commit that a folder's Bundle has. A story must let Fleet apply its last sound commit before it breaks the Job. */
+/**
+ * The index of the commit that a folder's Bundle has. A story must let Fleet apply its last valid commit before it breaks the
+ * Job.
+ */
 function appliedOf(path: string, { trees, appliesPartly }: Deployed): number {
   return trees.findLastIndex((it) => isReadable(it) || (appliesPartly && it.has(path) && !isUnreadable(path, it)));
 }
@@ -103,7 +106,7 @@ function truthsIn(deployed: Deployed, { stage, merges }: Estate): readonly TrueA
       });
       const index = changesOf(path, deployed).at(-1) ?? 0;
       const merge = merges[index - 1];
-      // A merge that only takes back what its poll would have brought gives the clusters nothing that could be broken.
+      // A merge that only undoes a change from the same poll gives the clusters nothing that could be broken.
       const isUndoing = merges
         .slice(0, Math.max(0, index - 1))
         .some((it, before) => merge!.ms - it.ms < 20_000 && releases[before]?.manifest === releases[index]?.manifest);

@@ -2,11 +2,11 @@ import { expect, test } from "vitest";
 import { bundles, withoutBundle } from "../bundles/estate.ts";
 import { apps, failsMs, startOnCall } from "./on-call.ts";
 
-// outages.test.ts checks the gauge beside the pager. These are the rules that only the gauge has.
+// outages.test.ts checks the gauge together with the pager. These tests cover the rules that apply only to the gauge.
 
 const files = apps("cart", "pay", "wiki");
 
-test("the gauge keeps a series while a fix is on its way, also through a restart, and drops it with its app", async () => {
+test("the gauge keeps a series while a fix is deploying, also across a restart, and drops it with its app", async () => {
   await using it = await startOnCall({ files, exportsApps: true });
   await it.merge("Wrong", bundles({ "apps/pay": "nowhere/pay:2" }), failsMs);
   await it.merge("Still wrong", bundles({ "apps/pay": "nowhere/pay:3" }), 60_000);
@@ -23,7 +23,7 @@ test("the gauge is off by default", async () => {
   expect([it.openAlerts(), it.gauge()]).toEqual([["prod/pay"], []]);
 });
 
-test("a series keeps its names while its app fails, and has the grace period of the Notification with the stages", async () => {
+test("a series keeps its labels while its app fails, and uses the grace period of the Notification with the stages", async () => {
   await using it = await startOnCall({ files, exportsApps: true });
   await it.stage.notify("team", { ...it.spec, timing: { errorGrace: "20m" } });
   it.deleteWorkload("pay", "c2");

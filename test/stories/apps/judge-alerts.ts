@@ -1,4 +1,5 @@
-// The rule for alerts as a check: at rest, the open alerts are a function of the apps' true health. It imports no product.
+// Checks the rule for alerts: in a steady state, the open alerts are a function of the apps' actual health. It imports no product
+// code.
 import type { Alert } from "./on-call.ts";
 
 /** A GitRepo's clusters in one stage. */
@@ -7,11 +8,11 @@ interface Share {
   readonly stage: string;
 }
 
-/** What those clusters really have of one app. */
+/** The actual health of one app on those clusters. */
 export interface TrueHealth extends Share {
   readonly app: string;
   readonly harm: "none" | "edited" | "down";
-  /** The last rest at which it was not down. */
+  /** The time of the last steady state in which it was not down. */
   readonly ranMs: number;
 }
 
@@ -45,7 +46,8 @@ export function judgePager(healths: readonly TrueHealth[], { alerts, pagesForEdi
     const hasCalled = health.harm !== "down" || (alert.openedMs >= health.ranMs && !isOfEdit(alert));
     return hasCalled ? [] : `nobody was called: ${name} is down, under ${alert.key}`;
   });
-  // The alert of an edit stays open beside that of the outage which followed it, and so does an alert beside its further keys.
+  // The alert for a manual edit stays open together with the alert for the outage that followed it. An alert also stays open
+  // together with its escalation keys.
   const isNeeded = (alert: Alert) =>
     due.some((it) => firstKeyOf(lastOf(it)) === firstKeyOf(alert) || (isOfEdit(alert) && namedMs(alert, it) !== undefined));
   const ofJobs = withJobAlert(alerts, blocked).map(nameOf);
@@ -56,7 +58,10 @@ export function judgePager(healths: readonly TrueHealth[], { alerts, pagesForEdi
   ];
 }
 
-/** The shares in the open alerts of Jobs. Each Job that a trigger only counts stands for one of `blocked` that none has named. */
+/**
+ * The shares in the open alerts for Jobs. Each Job that a trigger counts but does not name is matched to an entry of `blocked`
+ * that no trigger has named.
+ */
 export function withJobAlert(alerts: readonly Alert[], blocked: readonly Share[]): readonly Share[] {
   const open = alerts.filter((it) => it.isOpen && isOfJob(it));
   return [...Map.groupBy(open, stageOf)].flatMap(([stage, own]) => {
@@ -67,7 +72,7 @@ export function withJobAlert(alerts: readonly Alert[], blocked: readonly Share[]
   });
 }
 
-/** `series` are as "prod pay down". */
+/** Each of `series` has the form "prod pay down". */
 export function judgeGauge(healths: readonly TrueHealth[], series: readonly string[], blocked: readonly Share[] = []): string[] {
   const ofApps = healths.flatMap(({ app, stage, harm }) => (harm === "none" ? [] : `${stage} ${app} ${harm}`));
   return differences("a series", {

@@ -1,7 +1,7 @@
-// The table in docs/guide/chat-and-paging.md#who-is-notified as a check.
-// It reads what receivers got and what the clusters ran, and imports no product.
+// Checks the table in docs/guide/chat-and-paging.md#who-is-notified. It reads what receivers got and what the clusters ran, and
+// imports no product code.
 
-/** What one GitRepo's clusters in one stage really had of one app, from time to time. */
+/** The actual states of one app over time, on one GitRepo's clusters in one stage. */
 export interface AppTruth {
   readonly app: string;
   readonly gitRepo: string;
@@ -45,13 +45,13 @@ interface World {
   readonly events: readonly AppEvent[];
 }
 
-/** An agent looks some seconds late, Fleet polls, and a message may wait for other apps. */
+/** An agent reports some seconds late, Fleet polls, and a message may wait for other apps. */
 const lagMs = 90_000;
 
 const msOf = (event: AppEvent) => Date.parse(event.timestamp);
 const isSound = ({ state }: AppTruth["states"][number]) => state.isWell && state.isAsAsked;
 
-/** The findings in a world that is at rest. */
+/** The findings for a world in a steady state. */
 export function judgeApps(world: World): readonly string[] {
   const ofApps = world.truths.flatMap((truth) => {
     const { app, gitRepo, stage } = truth;
@@ -104,7 +104,7 @@ function isWorse({ data }: AppEvent, { data: before }: AppEvent): boolean {
   return data.rollout.clusters.failed > before.rollout.clusters.failed || (before.harm === "edited" && data.harm === "down");
 }
 
-/** At rest, the last message about an app says what is so.  */
+/** In a steady state, the last message about an app matches its actual state. */
 function judgeRest({ states }: AppTruth, events: readonly AppEvent[]): string[] {
   const [now, last] = [states.at(-1)!, events.at(-1)];
   const hasChanged = now.state.content !== states[0]?.state.content;
@@ -116,7 +116,8 @@ function judgeRest({ states }: AppTruth, events: readonly AppEvent[]): string[] 
 }
 
 function foreignChanges({ data }: AppEvent, { merges }: World): string[] {
-  // One poll can bring a change of staging's values together with another change of the app. Fleet's ids do not tell the two apart.
+  // One poll can bring a change of staging's values together with another change of the app. Fleet's ids do not distinguish the
+  // two.
   const isOwn = (number: number) =>
     merges.some(
       (it) => it.number === number && data.apps.some(({ name }) => it.changed.some((one) => one.startsWith(`${name} `))),

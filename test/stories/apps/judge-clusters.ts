@@ -1,4 +1,4 @@
-/** One act, and what the receivers got until the fleet was at rest again. */
+/** One act, and what the receivers got until the fleet reached a steady state again. */
 export interface Round {
   readonly act: "dies" | "returns" | "reboots" | "drains";
   readonly clusters: readonly string[];
@@ -9,9 +9,9 @@ export interface Round {
   readonly open: number;
 }
 
-/** Compares what happened to the clusters with what people heard. `stages` is by cluster. */
+/** Compares what happened to the clusters with what was reported. `stages` is by cluster. */
 export function judgeClusters(stages: Readonly<Record<string, string>>, rounds: readonly Round[]): readonly string[] {
-  /** For each outage of production, its clusters that are still dead. */
+  /** For each production outage, its clusters that are still offline. */
   let outages: (readonly string[])[] = [];
   return rounds.flatMap((round, index) => {
     const { act, clusters, calls, open } = round;

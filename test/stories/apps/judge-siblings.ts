@@ -1,11 +1,11 @@
-// What joining may not change: each app is told, in order, and an alert lasts as long as the trouble of its last app.
-// It reads what the chat and the pager got, and imports no product.
+// Checks what joining must not change: each app is reported, in order, and an alert stays open until its last app recovers. It
+// reads what the chat and the pager got, and imports no product code.
 import type { Page, Post } from "./on-call.ts";
 
 /** An app can be down while its GitRepo is blocked. Each has messages and an alert of its own. */
 export type Trouble = `${string} is ${"down" | "blocked"}`;
 
-/** What happened, in its order. A request that was repeated is there each time. */
+/** What happened, in order. A repeated request is listed each time. */
 export type Happening =
   | ({ readonly kind: "request" } & Post)
   | { readonly kind: "merge"; readonly number: number; readonly apps: readonly string[]; readonly down: readonly string[] }
@@ -27,7 +27,7 @@ function textAbout(app: string, it: Happening): string {
   return new RegExp(` ${app}(?:[ ,;]|$)`).test(text) ? text : "";
 }
 
-/** What the chat has said of one app's changes. The change #3 has the title "Change 3". */
+/** What the chat has reported about one app's changes. The change #3 has the title "Change 3". */
 class Changes {
   /** The newest change that a message has cited. */
   told = 0;
@@ -47,7 +47,10 @@ class Changes {
     return last === this.told || last === this.#failedWith ? undefined : last;
   }
 
-  /** Returns the fault of a message. One about several changes counts as one about the newest. `ofOthers` do not count. */
+  /**
+   * Returns what is wrong with a message. A message about several changes counts as one about the newest. Changes in `ofOthers`
+   * are ignored.
+   */
   hear(app: string, text: string, ofOthers: readonly number[]): string | undefined {
     if (text.startsWith("❌") && !text.includes("charts.example.com")) this.#failedWith = this.#cameWhileDown;
     const cited = this.#own.findLast((number) => text.includes(`Change ${number} by`) && !ofOthers.includes(number));
@@ -82,7 +85,7 @@ function* judgeChanges(apps: readonly string[], happenings: readonly Happening[]
   }
 }
 
-/** At rest, the last message about an app says what is so. */
+/** In a steady state, the last message about an app matches its actual state. */
 function* judgeTroubles(app: string, happenings: readonly Happening[]): Iterable<string> {
   const told = { down: false, blocked: false };
   for (const it of happenings) {
@@ -95,7 +98,7 @@ function* judgeTroubles(app: string, happenings: readonly Happening[]): Iterable
   }
 }
 
-/** A failure that gets worse opens a further alert, and its earlier alerts stay open until it ends. */
+/** A failure that gets worse opens another alert, and its earlier alerts stay open until the recovery. */
 function escalates(key: string, earlier: string): boolean {
   const [[base, level = 0], [earlierBase, earlierLevel = 0]] = [key.split("+worse"), earlier.split("+worse")];
   return base === earlierBase && Number(level) > Number(earlierLevel);
@@ -103,9 +106,9 @@ function escalates(key: string, earlier: string): boolean {
 
 class Pager {
   readonly #open = new Set<string>();
-  /** The key of each trouble's last trigger. */
+  /** The key of each problem's last trigger. */
   readonly #keys = new Map<Trouble, string>();
-  /** Since the last rest: the troubles that may have ended, and the keys that called somebody. */
+  /** Since the last steady state: the problems that may have been resolved, and the keys that paged. */
   readonly #repaired = new Set<Trouble>();
   readonly #called = new Set<string>();
   #atLastRest: readonly Trouble[] = [];

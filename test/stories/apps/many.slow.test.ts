@@ -7,7 +7,7 @@ const files = apps(...names);
 const inAll = (text: string | null) => Object.fromEntries(names.map((it) => [`apps/${it}/shared.yaml`, text]));
 const ofProd = (it: OnCall) => it.chat().filter((text) => / prod\b/.test(text));
 
-test("a file that 150 apps share is one message, and if it breaks them, one alert", async () => {
+test("a change to a file that 150 apps share is one message, and if it breaks them, one alert", async () => {
   await using it = await startOnCall({ files });
   await it.merge("Shared", inAll("limit: 2\n"), 300_000);
   expect(ofProd(it)).toEqual([
@@ -27,7 +27,7 @@ test("a file that 150 apps share is one message, and if it breaks them, one aler
   expect([it.alerts.length, it.openAlerts()]).toEqual([2, []]);
 });
 
-test("a sick cluster is one alert, which ends with its last app. A later failure for another reason has its own", async () => {
+test("an unhealthy cluster is one alert, resolved with its last app; a later, unrelated failure has its own", async () => {
   await using it = await startOnCall({ files });
   for (const [index, app] of names.slice(1).entries()) it.stage.after(index * 1_000, () => it.setHealthy(app, "c2", false));
   await it.pass();
@@ -70,11 +70,11 @@ async function costOf(recipes: Record<string, object>) {
   return { requests: it.stage.requests - before, streams: stored.length, bytes: stored.join("").length };
 }
 
-test("150 healthy apps in three stages need no stream of their own, no more requests than their GitRepo, and at most half more bytes", async () => {
+test("150 healthy apps in three stages need no extra stream or request, and at most 1.5 times the bytes", async () => {
   const [former, now] = [await costOf(formerRecipes), await costOf({})];
   // Two of them are the chat's, for the repository and for its head.
   expect(now.streams).toBe(8);
-  // The chat also asks for the head twice in these ten minutes.
+  // The chat also requests the head twice in these ten minutes.
   expect(now.requests - 2).toBeLessThanOrEqual(former.requests);
   expect(now.bytes / former.bytes, JSON.stringify({ former, now })).toBeLessThanOrEqual(1.5);
 });

@@ -7,13 +7,13 @@ import { copiedSpec, type RecipeSpec, recipeSpec } from "../../support/samples/r
 /** Longer than a check-in, the deadline for Pods and the wait for other apps together. */
 export const failsMs = 1_800_000;
 
-/** What PagerDuty keeps. Only a trigger whose key has no open alert calls somebody. */
+/** What PagerDuty stores. A trigger pages only if its key has no open alert. */
 export interface Alert {
   readonly key: string;
-  /** That of the trigger which called somebody, and its time. */
+  /** The summary and the time of the trigger that paged. */
   readonly summary: string;
   readonly openedMs: number;
-  /** The apps that its triggers have named, each with the time of the last. */
+  /** The apps that its triggers have named, each with the time of its last trigger. */
   readonly apps: Map<string, number>;
   /** The same for each GitRepo. The key of a shared alert names only one of them. */
   readonly gitRepos: Map<string, Map<string, number>>;
@@ -22,7 +22,7 @@ export interface Alert {
   isOpen: boolean;
 }
 
-/** A request that a receiver has carried out, once for each `webhook-id`. */
+/** A request that a receiver has processed, once for each `webhook-id`. */
 export interface Post {
   readonly path: string;
   readonly body: Record<string, unknown>;
@@ -50,7 +50,7 @@ function redirected(name: string, spec: RecipeSpec, changes: object) {
   };
 }
 
-/** The cause below a failure or an edit on clusters. What Fleet itself could not do is no such cause. */
+/** Matches the cause in a message about a failure or a manual edit on clusters. It does not match Fleet's own errors. */
 const clustersCause = /^(❌ [^·]*?|⚠️ [^·]* changed outside git [^·]*?) · (?!Fleet |Not deployed in time)[^·]*?(?= · |$)/;
 
 /** The paging recipe as it was copied from 0.2.0, which also pages for an edit. */
@@ -60,7 +60,7 @@ export function copiedPager() {
   return copy;
 }
 
-/** Makes a Notification invalid, as somebody does who mutes an app in a hurry. */
+/** Makes a Notification invalid, as a user might when muting an app in a hurry. */
 export function withTypo(spec: object): object {
   const chat = {
     name: "chat",
@@ -76,7 +76,7 @@ export function apps(...names: readonly string[]) {
   return bundles(Object.fromEntries(names.map((it) => [`apps/${it}`, `acme/${it}:1`])));
 }
 
-/** A recipe that takes no targets from anywhere, as the README has it. */
+/** A recipe that does not inherit any targets, as in the README. */
 export function plain(spec: { readonly targetsFrom: string }): object {
   const { targetsFrom: _targetsFrom, ...rest } = spec;
   return rest;
@@ -94,7 +94,7 @@ export async function startOnCall(
   stage.exportsApps = options.exportsApps === true;
   if (stage.exportsApps) await stage.restart();
   const [posts, alerts, ids, slack] = [[] as Post[], [] as Alert[], new Set<string>(), new SlackWorld()];
-  /** Those of `copiedPager`. */
+  /** The alerts of `copiedPager`. */
   const copiedAlerts: Alert[] = [];
   const carryOut = ({ url, headers, body }: HttpRequest): HttpResponse => {
     const { pathname: path, host } = new URL(url);
@@ -112,7 +112,7 @@ export async function startOnCall(
   for (const [name, spec] of Object.entries({ slack: shipped("slack"), pagerduty: shipped("pagerduty"), ...notifications }))
     await stage.notify(name, spec);
   const read = new Set<Post>();
-  /** The posts to a path that this has not returned yet. */
+  /** The posts to a path that this function has not returned yet. */
   const newPosts = (path: string) => posts.filter((it) => it.path === path && !read.has(it) && read.add(it)).map((it) => it.body);
   return {
     ...estate,
@@ -122,7 +122,7 @@ export async function startOnCall(
     slack,
     carryOut,
     newPosts,
-    /** The new messages, without their causes, and with whom they mention. */
+    /** The new messages, with their mentions and without their causes. */
     chat: (path = "/slack") =>
       newPosts(path)
         .map((it) => [String(it["text"]).replace(clustersCause, "$1"), ...(JSON.stringify(it).match(/<@\w+>/g) ?? [])].join(" "))

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { failsMs } from "./on-call.ts";
 import { divisions, four, raised, startFiveApps } from "./one-cause-world.ts";
 
-// A failure whose alert is open can be news again. That news has one cause too.
+// A failure whose alert is open can be reported again. Those updates are also grouped by cause.
 
 describe.each([...divisions, "a GitRepo for each cluster"] as const)("with %s", (division) => {
   async function startBroken() {
@@ -12,7 +12,7 @@ describe.each([...divisions, "a GitRepo for each cluster"] as const)("with %s", 
     return it;
   }
 
-  test("each fix of four apps that fails too is one message, and calls nobody again", async () => {
+  test("each fix of four apps that also fails is one message, and does not page again", async () => {
     await using it = await startBroken();
     for (const tag of ["3.l", "4.l", "5.l"]) {
       await it.merge("Still broken", raised(four, tag), failsMs);
@@ -23,7 +23,7 @@ describe.each([...divisions, "a GitRepo for each cluster"] as const)("with %s", 
     }
   });
 
-  test("a fix that has not reached prod is not said to fail there", async () => {
+  test("a fix that has not reached prod is not reported as failing there", async () => {
     await using it = await startBroken();
     it.fleet.setClusterOnline("c2", false);
     await it.merge("Still broken", raised(["pay"], "3.l"), failsMs);
@@ -31,7 +31,7 @@ describe.each([...divisions, "a GitRepo for each cluster"] as const)("with %s", 
   });
 });
 
-test.each(divisions)("with %s, an outage that reaches a further cluster is one more message and call", async (division) => {
+test.each(divisions)("with %s, an outage that reaches another cluster causes one more message and page", async (division) => {
   await using it = await startFiveApps(division, { stages: { c1: "prod", c2: "prod" } });
   it.takeDown(four);
   await it.pass();

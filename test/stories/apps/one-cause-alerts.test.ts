@@ -19,7 +19,7 @@ async function callsAfterRecoveryOf(it: FiveApps, ...names: readonly string[]) {
   return it.calls();
 }
 
-test.each([false, true])("a shared alert ends with its last app; with restarts: %s", async (restarts) => {
+test.each([false, true])("a shared alert is resolved when its last app recovers; with restarts: %s", async (restarts) => {
   await using it = await startOutage();
   for (const app of four) {
     if (restarts) await it.stage.restart();
@@ -27,7 +27,7 @@ test.each([false, true])("a shared alert ends with its last app; with restarts: 
   }
 });
 
-test.each(divisions)("with %s, an open alert does not swallow a later outage with the same symptom", async (division) => {
+test.each(divisions)("with %s, an open alert does not hide a later outage with the same symptom", async (division) => {
   await using it = await startOutage(division);
   it.takeDown(["wiki"]);
   await it.pass();
@@ -35,7 +35,7 @@ test.each(divisions)("with %s, an open alert does not swallow a later outage wit
   expect(await callsAfterRecoveryOf(it, ...four)).toEqual([ended, "open wiki"]);
 });
 
-test("the app that gave the alert its key calls anew if it recovers and fails again", async () => {
+test("the app that gave the alert its key pages again if it recovers and fails again", async () => {
   await using it = await startOutage();
   const first = four.find((app) => it.alerts[0]!.key.includes(app))!;
   await callsAfterRecoveryOf(it, first);
@@ -58,7 +58,7 @@ test("an outage that begins and ends while Signalman is down is one message and 
   expect(await unseen(it.bringUp)).toEqual(["✅ cart mail pay shop", ended]);
 });
 
-test("alerts that were opened singly, by a copied recipe, end under their own keys with the preset", async () => {
+test("alerts that a copied recipe opened separately are resolved under their own keys by the preset", async () => {
   await using it = await startFiveApps();
   await it.stage.notify("pagerduty", plain(copied("pagerduty")));
   it.takeDown(four);
@@ -77,7 +77,7 @@ test("a muted member does not keep the alert of the others open", async () => {
   expect(await callsAfterRecoveryOf(it, "shop")).toEqual([ended]);
 });
 
-test("a deleted member ends the alert only if it is the last", async () => {
+test("a deleted member resolves the alert only if it is the last member", async () => {
   await using it = await startOutage();
   it.fleet.removeGitRepo("cart");
   expect(await callsAfterRecoveryOf(it, "mail", "pay")).toEqual([open]);
@@ -86,7 +86,7 @@ test("a deleted member ends the alert only if it is the last", async () => {
   expect(it.calls()).toEqual([ended]);
 });
 
-test("ends that wait for the pager survive a crash, and end the alert", async () => {
+test("resolves that are queued for the pager survive a crash, and resolve the alert", async () => {
   await using it = await startOutage();
   it.answerWith(unavailable);
   expect(await callsAfterRecoveryOf(it, ...four)).toEqual([open]);
@@ -95,7 +95,7 @@ test("ends that wait for the pager survive a crash, and end the alert", async ()
   expect(it.calls()).toEqual([ended]);
 });
 
-test("ends that replace their triggers while the pager is down leave the alert to the app that still fails", async () => {
+test("resolves that replace their triggers while the pager is down leave the alert open for the failing app", async () => {
   await using it = await startFiveApps();
   it.answerWith(unavailable);
   it.takeDown(four);
@@ -107,7 +107,7 @@ test("ends that replace their triggers while the pager is down leave the alert t
   expect(await callsAfterRecoveryOf(it, "shop")).toEqual(["ended shop"]);
 });
 
-test("an end that replaces its trigger ends the alert that the others have opened", async () => {
+test("a resolve that replaces its trigger resolves the alert that the other apps have opened", async () => {
   await using it = await startFiveApps();
   it.answerWith((request) => (it.alerts.length > 0 ? unavailable() : it.carryOut(request)));
   it.takeDown(["cart", "mail", "pay"]);
@@ -120,7 +120,7 @@ test("an end that replaces its trigger ends the alert that the others have opene
   expect(it.calls()).toEqual(["ended cart mail pay"]);
 });
 
-test.each(divisions)("with %s, a shared alert of dev does not swallow a member's later outage in prod", async (division) => {
+test.each(divisions)("with %s, a shared alert for dev does not hide a member's later outage in prod", async (division) => {
   await using it = await startFiveApps(division);
   for (const app of four) it.setHealthy(app, "c1", false);
   await it.pass();
@@ -133,7 +133,7 @@ test.each(divisions)("with %s, a shared alert of dev does not swallow a member's
 test.each([
   [30, ["open cart mail pay"]],
   [70, ["open cart mail", "open pay"]],
-])("a server that blocks a further GitRepo after %i minutes gives the calls %j", async (minutes, calls) => {
+])("a server that blocks another GitRepo after %i minutes causes the pages %j", async (minutes, calls) => {
   await using it = await startFiveApps();
   for (const app of ["cart", "mail"]) it.fleet.mishaps.setChartFault(`apps/${app}`, "serverDown");
   await it.merge("Notes", { "README.md": "1\n" }, minutes * 60_000);

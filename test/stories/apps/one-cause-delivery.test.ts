@@ -31,7 +31,7 @@ test("a crash during the request loses no part, and a later restart repeats none
   expect([it.told(), it.attemptsAt("/slack").length]).toEqual([["✅ cart mail pay shop"], 2]);
 });
 
-test.each(["/slack", "/pagerduty"])("after a lost answer, %s gets the same id, sequence and body", async (path) => {
+test.each(["/slack", "/pagerduty"])("after a lost response, %s gets the same id, sequence and body", async (path) => {
   await using it = await startFiveApps();
   it.answerWith((request) => {
     const response = it.carryOut(request);
@@ -45,7 +45,7 @@ test.each(["/slack", "/pagerduty"])("after a lost answer, %s gets the same id, s
   expect([it.told(), it.calls()]).toEqual([["❌ cart mail pay shop"], ["open cart mail pay shop"]]);
 });
 
-test("a straggler does not slip into a repeat", async () => {
+test("a late part is not added to a retry", async () => {
   await using it = await startFiveApps();
   it.answerWith((request) => {
     it.carryOut(request);
@@ -60,7 +60,7 @@ test("a straggler does not slip into a repeat", async () => {
   expect(it.told()).toEqual(["✅ cart mail pay", "✅ shop"]);
 });
 
-test.each(["latest", "every"])("with order: %s, a chat that was down hears of each app in order", async (order) => {
+test.each(["latest", "every"])("with order: %s, a chat that was down gets each app's messages in order", async (order) => {
   await using it = await startFiveApps();
   await it.stage.notify("slack", plain(shipped("slack", { order })));
   it.answerWith(() => answer(503));
@@ -71,7 +71,7 @@ test.each(["latest", "every"])("with order: %s, a chat that was down hears of ea
   expect(it.told()).toEqual(["✅ cart mail pay shop", "❌ mail pay"]);
 });
 
-test("a part that is replaced while the chat is down takes no other part with it", async () => {
+test("replacing a part while the chat is down drops no other part", async () => {
   await using it = await startFiveApps();
   it.answerWith(() => answer(503));
   await it.merge("Raise", raised(four), deploysMs);
@@ -81,7 +81,7 @@ test("a part that is replaced while the chat is down takes no other part with it
   expect(it.told().sort()).toEqual(["✅ cart", "✅ mail pay shop"]);
 });
 
-test("if the joined body is refused, its parts are sent singly, and the next change is joined again", async () => {
+test("if the joined body is rejected, its parts are sent separately, and the next change is joined again", async () => {
   await using it = await startFiveApps();
   it.answerWith((request) => (new Set(namedIn(request.body)).size > 2 ? answer(400) : it.carryOut(request)));
   await it.merge("Raise", raised(four), deploysMs);

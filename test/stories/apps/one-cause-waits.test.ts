@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { deploysMs } from "../stages/world.ts";
 import { divisions, type FiveApps, four, namedIn, raised, startFiveApps } from "./one-cause-world.ts";
 
-/** How much later than the program, whose requests wait for no other GitRepo, a receiver first heard of an app. */
+/** The delay of a receiver's first request about an app, relative to the program, whose requests wait for no other GitRepo. */
 function delayMs(it: FiveApps, path: string, app: string): number {
   const firstMs = (at: string) => it.attemptsAt(at).find(({ body }) => namedIn(body).includes(app))!.ms;
   return firstMs(path) - firstMs("/program");
@@ -24,7 +24,7 @@ test("GitRepos that poll once a minute give one message, as soon as the last has
   expect(Math.max(...delaysMs)).toBeGreaterThan(20_000);
 });
 
-test("a straggler holds the others up for at most a minute, and gets its own message", async () => {
+test("a late GitRepo delays the others for at most a minute, and gets its own message", async () => {
   await using it = await start();
   it.fleet.stopPolling("shop");
   const { sha } = await it.merge("Raise", raised(four), deploysMs);
@@ -56,7 +56,7 @@ test("an app that goes down alone does not wait", async () => {
   expect([delayMs(it, "/slack", "pay"), delayMs(it, "/pagerduty", "pay")]).toEqual([0, 0]);
 });
 
-test("apps that go down 25 s apart call once, and no page is more than 15 s late", async () => {
+test("apps that go down 25 s apart page once, and no page is more than 15 s late", async () => {
   await using it = await start();
   for (const [index, app] of four.entries()) it.stage.after(index * 25_000, () => it.takeDown([app]));
   await it.pass();
@@ -64,7 +64,7 @@ test("apps that go down 25 s apart call once, and no page is more than 15 s late
   for (const app of four) expect(delayMs(it, "/pagerduty", app)).toBeLessThanOrEqual(15_000);
 });
 
-test.each(divisions)("with %s, the changes that a returning cluster frees are posted in git's order", async (division) => {
+test.each(divisions)("with %s, the changes that a returning cluster unblocks are posted in commit order", async (division) => {
   await using it = await startFiveApps(division);
   const merged = ["shop", "cart", "wiki", "pay", "mail"];
   it.fleet.setClusterOnline("c2", false);

@@ -5,7 +5,7 @@ import { type DrawnFleet, estateOf } from "../random/fleet.ts";
 import { startWorld, type WorldOptions } from "../stages/world.ts";
 import { apps } from "./on-call.ts";
 
-/** The fewest apps that share an alert. The world also has wiki, which the tests keep out of their cause. */
+/** The minimum number of apps that share an alert. The world also has wiki, which does not share their cause in the tests. */
 export const four = ["cart", "mail", "pay", "shop"] as const;
 const all = [...four, "wiki"];
 export const divisions = ["one GitRepo", "a GitRepo for each app"] as const;
@@ -16,7 +16,7 @@ export const raised = (names: readonly string[], tag = "2") =>
 /** The apps that a text names, each as often as it is named. */
 export const namedIn = (text: string) => (text.match(new RegExp(`\\b(?:${all.join("|")})\\b`, "g")) ?? []).toSorted();
 
-/** A request, whether or not the receiver carried it out. */
+/** A request, whether or not the receiver processed it. */
 interface Attempt extends HttpRequest {
   readonly ms: number;
 }
@@ -49,7 +49,7 @@ export async function startFiveApps(
     /** For each new message of a chat, in their order: its icon and its apps, as "✅ cart pay". */
     told: (path = "/slack") =>
       it.newPosts(path).map((post) => [String(post["text"]).split(" ")[0], ...new Set(namedIn(JSON.stringify(post)))].join(" ")),
-    /** For each alert that called somebody: its state and its apps, as "open cart pay". */
+    /** For each alert that paged: its state and its apps, as "open cart pay". */
     calls: () => it.alerts.map((one) => [one.isOpen ? "open" : "ended", ...[...one.apps.keys()].sort()].join(" ")),
     takeDown: (names: readonly string[]) => names.forEach((app) => it.setHealthy(app, "c2", false)),
     bringUp: (names: readonly string[]) => names.forEach((app) => it.setHealthy(app, "c2", true)),

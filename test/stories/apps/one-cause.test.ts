@@ -7,7 +7,7 @@ import { divisions, four, raised, startFiveApps } from "./one-cause-world.ts";
 
 // The table in docs/reference/webhooks.md#grouping, row by row, and what is never joined.
 
-describe.each(divisions)("with %s, beside a sick app", (division) => {
+describe.each(divisions)("with %s, next to an unhealthy app", (division) => {
   async function start() {
     const it = await startFiveApps(division);
     it.takeDown(["wiki"]);
@@ -24,7 +24,7 @@ describe.each(divisions)("with %s, beside a sick app", (division) => {
     expect([it.told(), it.calls()]).toEqual([["✅ cart mail pay shop"], ["open wiki"]]);
   });
 
-  test("a change that breaks four apps is one message, one mention and one alert, and so is its end", async () => {
+  test("a change that breaks four apps is one message, one mention and one alert, and so is its recovery", async () => {
     await using it = await start();
     await it.merge("Break", raised(four, "2.l"), failsMs);
     expect([it.told(), it.calls()]).toEqual([["❌ cart mail pay shop"], ["open wiki", "open cart mail pay shop"]]);
@@ -55,7 +55,7 @@ describe.each(divisions)("with %s, beside a sick app", (division) => {
 });
 
 test.each(divisions)(
-  "with %s, an app that goes down while a change breaks others has its own message and call",
+  "with %s, an app that goes down while a change breaks others has its own message and page",
   async (division) => {
     await using it = await startFiveApps(division);
     await it.merge("Break", raised(four, "2.l"), 15_000);
@@ -97,7 +97,7 @@ test.each([2, 4])("a server that blocks %i GitRepos is one message and one alert
   expect([it.told(), it.calls()]).toEqual([[`▶️ ${blocked.join(" ")}`], [`ended ${blocked.join(" ")}`, "open wiki"]]);
 });
 
-test("errors that differ only in names are one cause, but another answer or server is not", async () => {
+test("errors that differ only in names are one cause, but those with another response or server are not", async () => {
   await using it = await startFiveApps();
   const failJob = (app: string, error: string) =>
     it.fleet.mishaps.setJobError(`apps/${app}`, error.replaceAll(/cache|keystore/g, app));
@@ -110,7 +110,7 @@ test("errors that differ only in names are one cause, but another answer or serv
   expect(it.calls().sort()).toEqual(["open cart mail", "open pay", "open shop"]);
 });
 
-test("apps that go down at the same time on different clusters stay apart", async () => {
+test("apps that go down at the same time on different clusters are not joined", async () => {
   await using it = await startFiveApps();
   it.takeDown(["cart", "mail"]);
   for (const app of ["pay", "shop"]) it.setHealthy(app, "c1", false);
@@ -139,7 +139,7 @@ test("each chat preset that only posts is joined, and one that edits is not", as
   expect(it.attemptsAt("/api/chat.postMessage")).toHaveLength(2);
 });
 
-test("a filter is asked for each app before any is joined", async () => {
+test("a filter is evaluated for each app before joining", async () => {
   const when = 'app.labels["team"] == "front"';
   await using it = await startFiveApps("a GitRepo for each app", { when });
   await it.stage.notify("slack", plain(shipped("slack", { when })));

@@ -19,7 +19,7 @@ async function withProdOf(count: number, notifications: Record<string, object> =
   return it;
 }
 
-test("an edit by hand is told to the chat, and calls nobody. A missing resource is no such edit [worse]", async () => {
+test("a manual edit is posted and does not page, but a missing resource does not count as an edit [worse]", async () => {
   await using it = await withProdOf(1);
   it.setWhole("pay", "c2", false);
   await it.pass();
@@ -32,7 +32,7 @@ test("an edit by hand is told to the chat, and calls nobody. A missing resource 
   expect([it.chat(), pages(it), it.gauge()]).toEqual([["✅ pay 1 has recovered in prod"], ["resolve prod/pay"], []]);
 });
 
-test("the end of an edit is nothing for the pager either", async () => {
+test("undoing an edit sends nothing to the pager either", async () => {
   await using it = await withProdOf(1);
   for (const isWhole of [false, true]) {
     it.setWhole("pay", "c2", isWhole);
@@ -58,7 +58,7 @@ test("a failure that gets worse is posted and paged [gets-worse]", async () => {
   expect([pages(it).sort(), it.alerts.length]).toEqual([["trigger prod/pay", "trigger prod/wiki+worse1"], 3]);
 });
 
-test("beyond four, one cluster more is no news, and a failure that has shrunk can grow again", async () => {
+test("above four clusters, one more is not reported, and a failure that has shrunk can grow again", async () => {
   await using it = await withProdOf(8);
   const set = async (from: number, to: number, isHealthy: boolean) => {
     for (let index = from; index <= to; index += 1) it.setHealthy("pay", `c${index}`, isHealthy);
@@ -90,7 +90,7 @@ test("a recipe that was copied from 0.2.0 still pages for an edit, and that aler
   ]);
 });
 
-test("an outage ends when the app runs again, also if it is still edited", async () => {
+test("an outage is resolved when the app runs again, even if it is still edited", async () => {
   await using it = await withProdOf(1);
   it.setWhole("pay", "c2", false);
   it.setHealthy("pay", "c2", false);
@@ -106,7 +106,7 @@ test("an outage ends when the app runs again, also if it is still edited", async
 });
 
 test.each([false, true])(
-  "an app that an alert expected, and that fails later, has its own; restart: %s [swallowed-page]",
+  "an app that an alert expected, and that fails later, has its own alert; restart: %s [swallowed-page]",
   async (restarts) => {
     await using it = await withProdOf(1);
     const setOthers = (isHealthy: boolean) => ["cart", "mail", "pay"].forEach((app) => it.setHealthy(app, "c2", isHealthy));
@@ -135,7 +135,7 @@ test("a member of a shared alert that recovers, and fails later, has an alert of
   expect([it.alerts.length, it.openAlerts()]).toEqual([2, expect.arrayContaining(["prod/pay"])]);
 });
 
-test("a further cluster that breaks calls once more for all apps of the shared alert", async () => {
+test("another cluster that breaks pages once more for all apps of the shared alert", async () => {
   await using it = await withProdOf(2);
   for (const cluster of ["c2", "c3"]) {
     for (const app of ["cart", "mail", "pay", "wiki"]) it.setHealthy(app, cluster, false);
@@ -144,7 +144,7 @@ test("a further cluster that breaks calls once more for all apps of the shared a
   expect([it.alerts.length, pages(it).length, it.chat().length]).toEqual([2, 2, 2]);
 });
 
-test.each([false, true])("an invalid Notification has not lost its stages; restart: %s [typo-stops-paging]", async (restarts) => {
+test.each([false, true])("an invalid Notification keeps its stages; restart: %s [typo-stops-paging]", async (restarts) => {
   await using it = await withProdOf(1, { pagerduty: onlyProd() });
   it.setHealthy("pay", "c2", false);
   await it.pass();
@@ -158,7 +158,7 @@ test.each([false, true])("an invalid Notification has not lost its stages; resta
   ]);
 });
 
-test("if the typo is in the stages themselves, the last valid ones count. Without a saved spec, open alerts wait for the fix", async () => {
+test("a typo in the stages keeps the last valid ones; without a saved spec, open alerts wait for the fix", async () => {
   await using it = await withProdOf(1, { pagerduty: onlyProd() });
   const misspelt = JSON.parse(JSON.stringify(it.spec).replace("matchLabels", "matchLables")) as object;
   await it.stage.notify("team", misspelt);
@@ -180,7 +180,7 @@ test("if the typo is in the stages themselves, the last valid ones count. Withou
 });
 
 test.each(["targetsFrom", "targets"])(
-  "a renamed destination with %s resolves nothing, and calls nobody again [renamed-destination]",
+  "a renamed destination with %s resolves nothing, and does not page again [renamed-destination]",
   async (field) => {
     await using it = await withProdOf(1);
     const own = field === "targets" && { targetsFrom: undefined, targets: (it.spec as { targets: unknown }).targets };
@@ -224,7 +224,7 @@ test("an edited app that keeps crashing pages, although it runs between its cras
   expect(pages(it)).toEqual(["trigger prod/pay"]);
 });
 
-test("the end of a Job's failure says that, and nothing of an app that is still down [false-recovery]", async () => {
+test("a Job's recovery is reported as such, and not as that of an app that is still down [false-recovery]", async () => {
   await using it = await withProdOf(1);
   it.setHealthy("pay", "c2", false);
   await it.pass();
@@ -262,7 +262,7 @@ test("a cluster that failed and went offline keeps the alert open, also if a fix
   expect([it.chat(), it.openAlerts(), it.gauge()]).toEqual([["✅ pay has recovered in prod"], [], []]);
 });
 
-test("a receiver that was down still gets a failure that a later success has not ended", async () => {
+test("a receiver that was down still gets a failure that a later success has not resolved", async () => {
   await using it = await withProdOf(3, { slack: { ...shipped("slack"), maxOffline: 1 } });
   const { receiver } = it.stage;
   it.stage.receiver = () => ({ status: 503, headers: {}, body: "" });

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { workload } from "../../../simulator/world/fleet-tree-of-files.ts";
 import { failsMs, startWorld } from "../../upgrade/open-alerts-world.ts";
 
-// Overrides come and go while apps fail and changes are merged.
+// Overrides are added and deleted while apps fail and changes are merged.
 
 const url = (path: string) => `https://receiver.example.com/${path}`;
 const auth = { body: { secretRef: { namespace: "fleet-default", name: "pager", key: "key" } } };
@@ -45,7 +45,7 @@ async function start(destinations: readonly object[] = [pager], namespace = "") 
 describe.each([
   ["a ClusterNotification", "", pager],
   ["a Notification", "fleet-default", { ...pager, webhook: { ...pager.webhook, ...pagerAt("all").webhook } }],
-])("an alert of %s ends where it was opened", (_, namespace, destination) => {
+])("an alert of %s is resolved where it was opened", (_, namespace, destination) => {
   test("after an override is added, and the neighbour's stays open", async () => {
     await using world = await start([destination], namespace);
     await world.setHealthy("shop", false);
@@ -98,23 +98,26 @@ test.each([
   expect(world.stage.reports.get(after)).toMatchObject({ problems: [], streams: { total: 4 } });
 });
 
-test.each(["all", "shop"])("while /%s is down, the other receiver gets its end, and a restart loses neither", async (down) => {
-  await using world = await start();
-  const { stage } = world;
-  await world.setHealthy("shop", false);
-  await stage.notify("hook-shop", toShop);
-  const { receiver } = stage;
-  stage.receiver = (request, take) =>
-    request.url === url(down) ? { status: 503, headers: {}, body: "" } : receiver(request, take);
-  await world.setHealthy("shop", true);
-  expect(world.posts.slice(1).map((it) => it.path)).toEqual([down === "all" ? "/shop" : "/all"]);
-  expect(stage.reports.get("hook-shop")?.failing?.code).toBe(down === "shop" ? "Retrying" : undefined);
-  stage.receiver = receiver;
-  await stage.restart(failsMs);
-  expect([world.told("all"), world.told("shop")]).toEqual([["trigger", "resolve"], ["resolve"]]);
-});
+test.each(["all", "shop"])(
+  "while /%s is down, the other receiver gets its resolve, and a restart loses neither resolve",
+  async (down) => {
+    await using world = await start();
+    const { stage } = world;
+    await world.setHealthy("shop", false);
+    await stage.notify("hook-shop", toShop);
+    const { receiver } = stage;
+    stage.receiver = (request, take) =>
+      request.url === url(down) ? { status: 503, headers: {}, body: "" } : receiver(request, take);
+    await world.setHealthy("shop", true);
+    expect(world.posts.slice(1).map((it) => it.path)).toEqual([down === "all" ? "/shop" : "/all"]);
+    expect(stage.reports.get("hook-shop")?.failing?.code).toBe(down === "shop" ? "Retrying" : undefined);
+    stage.receiver = receiver;
+    await stage.restart(failsMs);
+    expect([world.told("all"), world.told("shop")]).toEqual([["trigger", "resolve"], ["resolve"]]);
+  },
+);
 
-test("an alert that was stored without its receiver ends there too", async () => {
+test("an alert that was stored without its receiver is resolved there too", async () => {
   await using world = await start();
   await world.setHealthy("shop", false);
   const without = (text: string) => JSON.stringify({ ...JSON.parse(text), alerted: undefined });
@@ -134,7 +137,7 @@ test("a pager whose address was edited still gets its resolve", async () => {
   expect([world.told("mistake"), world.told("shop")]).toEqual([["trigger", "resolve"], ["resolve"]]);
 });
 
-test("the ends of a rollout, a bundle and a cluster reach the former receiver in their own streams", async () => {
+test("the recoveries of a rollout, a bundle and a cluster reach the previous receiver in their own streams", async () => {
   const events = ["GitRepoDegraded", "GitRepoReady", "BundleFailed", "BundleDeployed", "ClusterOffline", "ClusterOnline"];
   const body = '{"type": "{{type}}", "stream": "{{stream}}"}';
   await using world = await start([{ name: "hook", events, webhook: { url: url("all"), format: "template", body } }]);
@@ -150,29 +153,32 @@ test("the ends of a rollout, a bundle and a cluster reach the former receiver in
   expect(streams.sort()).toEqual(["BundleFailed BundleDeployed", "ClusterOffline ClusterOnline", "GitRepoDegraded GitRepoReady"]);
 });
 
-test.each([false, true])("alerts end if a stage comes and goes with its override (restart: %s)", async (restarts) => {
-  await using world = await start();
-  const targets = [{ name: "prod", match: { clusterName: "c2" }, destinations: [pagerAt("prod")] }];
-  // The neighbour has a stage of the same name.
-  await world.stage.notify("hook-pay", of("pay", { targets }));
-  await world.setHealthy("shop", false);
-  await world.stage.notify("hook-shop", of("shop", { targets }));
-  await world.stage.pass(failsMs);
-  expect(world.open()).toHaveLength(1);
-  await world.setHealthy("shop", true);
-  expect(world.open()).toEqual([]);
-  await world.setHealthy("shop", false);
-  expect(world.open()).toEqual([expect.stringMatching(/^\/prod /)]);
-  if (restarts) world.stage.kill();
-  await world.stage.deleteNotification("hook-shop");
-  if (restarts) await world.stage.restart();
-  await world.stage.pass(failsMs);
-  expect(world.open()).toHaveLength(1);
-  await world.setHealthy("shop", true);
-  expect(world.open()).toEqual([]);
-});
+test.each([false, true])(
+  "alerts are resolved if a stage is added and removed with its override (restart: %s)",
+  async (restarts) => {
+    await using world = await start();
+    const targets = [{ name: "prod", match: { clusterName: "c2" }, destinations: [pagerAt("prod")] }];
+    // The neighbour has a stage of the same name.
+    await world.stage.notify("hook-pay", of("pay", { targets }));
+    await world.setHealthy("shop", false);
+    await world.stage.notify("hook-shop", of("shop", { targets }));
+    await world.stage.pass(failsMs);
+    expect(world.open()).toHaveLength(1);
+    await world.setHealthy("shop", true);
+    expect(world.open()).toEqual([]);
+    await world.setHealthy("shop", false);
+    expect(world.open()).toEqual([expect.stringMatching(/^\/prod /)]);
+    if (restarts) world.stage.kill();
+    await world.stage.deleteNotification("hook-shop");
+    if (restarts) await world.stage.restart();
+    await world.stage.pass(failsMs);
+    expect(world.open()).toHaveLength(1);
+    await world.setHealthy("shop", true);
+    expect(world.open()).toEqual([]);
+  },
+);
 
-test("two overrides of one GitRepo send once, and both statuses say which applies", async () => {
+test("two overrides of one GitRepo send once, and both statuses show which one applies", async () => {
   await using world = await start();
   await world.stage.notify("b", of("*p", { destinations: [pagerAt("b")] }));
   await world.stage.notify("a", of("shop", { destinations: [pagerAt("a")] }));
@@ -198,7 +204,7 @@ test.each(["hook", "hook-shop"])("the default pages until the new invalid overri
   expect(world.open()).toContainEqual(expect.stringMatching(/^\/shop /));
 });
 
-test("a deleted GitRepo's alert ends, although its neighbour's override is suspended", async () => {
+test("a deleted GitRepo's alert is resolved, although its neighbour's override is suspended", async () => {
   await using world = await start();
   await world.stage.notify("hook", of("pay", { suspend: true }));
   await world.setHealthy("shop", false);
@@ -249,7 +255,7 @@ test("a success that one stage has not reported is still sent after its override
   expect([world.told("shop"), world.told("all")]).toEqual([["GitRepoReady"], ["GitRepoReady"]]);
 });
 
-test("both keys of an outage after an edit end at the former receiver", async () => {
+test("both keys of an outage after an edit are resolved at the previous receiver", async () => {
   const body = '{"event_action": "{{#if endsFailure}}resolve{{else}}trigger{{/if}}", "dedup_key": "{{alertKey}}"}';
   await using world = await start([
     { name: "hook", events: ["AppFailed", "AppRecovered"], webhook: { url: url("all"), format: "template", body } },
@@ -264,7 +270,7 @@ test("both keys of an outage after an edit end at the former receiver", async ()
   expect([world.told("all"), world.open()]).toEqual([["trigger", "trigger", "resolve", "resolve"], []]);
 });
 
-test("what a failure has made at the former receiver gets its follow-up", async () => {
+test("the item that a failure created at the previous receiver gets its follow-up", async () => {
   const followUp = { per: "failure", requests: [{ path: "{{remembered.id}}", body: '{"type": "{{type}}"}' }] };
   const webhook = { url: url("all"), format: "template", body: "{}", remember: { id: "answer.id" }, followUp };
   await using world = await start([{ name: "hook", events: ["AppFailed", "AppRecovered"], webhook }]);

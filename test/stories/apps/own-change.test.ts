@@ -10,8 +10,8 @@ const release = (app: string, tag: number | string = 2) => bundles({ [`apps/${ap
 const statusWrites = ({ stage }: OnCall, sha: string) =>
   stage.requested.filter((it) => it.startsWith("POST") && it.endsWith(sha)).length;
 
-describe("whose change it is", () => {
-  test("a change of many apps does not call the healthy ones failing, beside one that was", async () => {
+describe("attribution of changes", () => {
+  test("a change of many apps does not report the healthy ones as failing if one was already failing", async () => {
     await using it = await startStory({ files });
     await it.merge("Typo", release("wiki", "2.l"), failsMs);
     await it.merge(
@@ -22,7 +22,7 @@ describe("whose change it is", () => {
     expect((await it.toldTo(2))[1]).toMatch(/^failure: wiki 2.l was failing before this commit/);
   });
 
-  test("two changes for two stages in one rollout are each told in their own", async () => {
+  test("two changes for two stages in one rollout are each reported in their own stage", async () => {
     await using it = await startStory({ files, hasStages: true });
     await it.merge("Staging", { "apps/cart/staging.yaml": "size: 2\n" }, 0);
     await it.merge("Prod", { "apps/cart/prod.yaml": "size: 3\n" }, deploysMs);
@@ -48,7 +48,7 @@ describe("whose change it is", () => {
     expect(it.rows(2)).toHaveLength(1);
   });
 
-  test("if the files do not name the stages, the headline claims none, and the chat says why", async () => {
+  test("if the files do not name the stages, the headline names none, and the chat explains why", async () => {
     await using it = await startStory({ files, hasStages: true });
     await it.merge("Blue", { "apps/cart/values-blue.yaml": "size: 2\n" }, 0);
     await it.merge("Green", { "apps/cart/values-green.yaml": "size: 3\n" }, deploysMs);
@@ -128,7 +128,7 @@ describe("a change that was seen running", () => {
 });
 
 describe("while a change waits", () => {
-  test("a Job that does not end is named after two minutes, to the changes with files in its paths", async () => {
+  test("a Job that does not finish is reported after two minutes to the changes with files in its paths", async () => {
     await using it = await startStory({ files, fleetTimings: { ...recordedTimings, clone: [200_000, 200_000] } });
     await it.merge("Code", { "source/main.go": "package main\n" }, 0);
     await it.merge("Pay", release("pay"), 145_000);

@@ -6,7 +6,8 @@ import { app, failsMs } from "../bundles/pod-estate.ts";
 import { deploysMs, startStory } from "./agreement-story.ts";
 import { gather } from "./gather.ts";
 
-// These layouts are made up, after those of public repositories in which an owner would not accept a sentence.
+// These layouts are invented. They are modeled on public repositories in which a reported sentence would be unacceptable to the
+// owner.
 
 const onOne = [{ name: "house", paths: ["apps"], cluster: "c1" }];
 const appsNamed = (...names: readonly string[]) => bundles(Object.fromEntries(names.map((it) => [`apps/${it}`, `${it}:1`])));
@@ -41,7 +42,7 @@ describe("a cause", () => {
 });
 
 describe("a removal", () => {
-  test("has a clause of its own, and a place in the chat", async () => {
+  test("has its own clause, and names its location in the chat", async () => {
     await using it = await startStory({ files: appsNamed("kiosk", "wiki"), gitRepos: onOne });
     await it.merge("Move the kiosk into the wiki", { ...without("kiosk"), ...bundles({ "apps/wiki": "wiki:2" }) }, deploysMs);
     const sentence = "wiki 2 is deployed to c1, and kiosk is removed there";
@@ -49,7 +50,7 @@ describe("a removal", () => {
     expect(it.chat()).toContainEqual(expect.stringContaining("🗑️ kiosk is uninstalled from c1"));
   });
 
-  test("is named beside many changed apps", async () => {
+  test("is named even among many changed apps", async () => {
     const names = ["a", "b", "c", "d", "e", "f"];
     await using it = await startStory({ files: appsNamed(...names, "zoo"), gitRepos: onOne });
     await it.merge(
@@ -65,7 +66,7 @@ describe("a removal", () => {
 describe("a version", () => {
   const [before, after] = ["3f9a1c07be5d42e8a6710c9d84b2f5e0a7d3c618", "b81d5e2290c47fa3d6e1085b7c9a34f2d0e6a175"];
 
-  test("that is a SHA is as short as a commit's", async () => {
+  test("that is a SHA is abbreviated like a commit SHA", async () => {
     await using it = await startStory({ files: { ...app("ferry", `ferry:${before}`), ...appsNamed("wiki") }, gitRepos: onOne });
     await it.merge("Sell return tickets", app("ferry", `ferry:${after}`), deploysMs);
     expect(await it.toldTo(1)).toEqual(["✅ ferry b81d5e2 is deployed to c1", "success: ferry b81d5e2 is deployed to c1"]);
@@ -90,7 +91,7 @@ describe("a version", () => {
     expect(it.status({ view: { width: 80 } }).text()).toMatch(/^harbour-portal-north +chart 0\.4\.1-rc\S*… /m);
   });
 
-  test("of another image is not named, unless the change has moved it", async () => {
+  test("of another image is not named, unless the change has updated it", async () => {
     await using it = await startStory({ files: { ...app("archive", "tablebase:15.2"), ...appsNamed("wiki") }, gitRepos: onOne });
     await it.merge("Upgrade the archive", { "apps/archive/cluster.yaml": "version: 17.1\n" }, deploysMs);
     await it.merge("Upgrade the client", app("archive", "tablebase:17.1"), deploysMs);
@@ -119,7 +120,7 @@ describe("facts", () => {
     ).toEqual(names);
   });
 
-  test("a parent folder does not take its child's change", async () => {
+  test("a parent folder is not credited with its child's change", async () => {
     const files = { ...chart("apps/market", "1.0.0"), ...bundles({ "apps/market/scales": "scales:1", "apps/wiki": "wiki:1" }) };
     await using it = await startStory({ files, gitRepos: onOne });
     await it.merge("Weigh in grams", bundles({ "apps/market/scales": "scales:2" }), deploysMs);
@@ -135,7 +136,7 @@ describe("facts", () => {
     expect(titleOf("market")).toContain("Raise the market");
   });
 
-  test("an app on two clusters has no empty cell under one of them, and status names every place", async () => {
+  test("an app on two clusters has no empty cell under one of them, and status names every location", async () => {
     const gitRepos = [
       { name: "gateway", paths: ["gateway"] },
       { name: "gateway", paths: ["gateway"], namespace: "fleet-local" },

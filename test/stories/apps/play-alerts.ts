@@ -56,7 +56,7 @@ function troubleOf(it: OnCall, app: string, clusters: readonly string[]) {
   return { down, edited: lives.filter((live) => !live.isWhole).length };
 }
 
-/** An outage of more than twice the clusters that its last page counted has not been told. */
+/** An outage counts as unreported if it has more than twice the clusters that its last page counted. */
 function judgeSize(it: OnCall, { app, gitRepo, stage }: TrueHealth, down: number): string[] {
   const last = it.posts
     .flatMap(({ path, body }) => (path === "/pagerduty" ? (body as unknown as Page) : []))
@@ -70,7 +70,7 @@ function judgeSize(it: OnCall, { app, gitRepo, stage }: TrueHealth, down: number
   return down > 2 * counted ? [`its growth is unheard: ${app} in ${stage} is down on ${down}, and ${counted} were told`] : [];
 }
 
-/** Plays a random bad night for two pagers and the gauge, and judges them at each rest. */
+/** Runs a random series of outages for two pagers and the gauge, and checks them at each steady state. */
 export async function playAlerts(seed: number, playing: Playing<OnCall> = {}) {
   const [dice, fleet] = [new Dice(seed).fork("alerts"), drawFleet(seed, ["staging", "prod"], playing.fleet)];
   const options = { files: apps(...names, "rules"), seed, exportsApps: true, ...estateOf(fleet, [...names, "rules"]) };
@@ -108,7 +108,7 @@ export async function playAlerts(seed: number, playing: Playing<OnCall> = {}) {
 /** The page of an outage begins with its clusters: "c2, c4: 5 apps are no longer healthy". */
 const ofOutage = /: (c\d(?:, c\d)*)(?: and (\d+) more)?: \d+ apps /;
 
-/** How many clusters a page says fail: by its count, or else by its names. Infinity if it has neither. */
+/** The number of failing clusters in a page: its count, or else the number of names. Infinity if it has neither. */
 function clustersCountedIn(page: string): number {
   const counted = /(\d+) of \d+ clusters/.exec(page)?.[1];
   const [, names, more = 0] = /\(on ([^()]*?)(?: and (\d+) more)?\)"/.exec(page) ?? ofOutage.exec(page) ?? [];

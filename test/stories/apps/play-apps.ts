@@ -12,11 +12,14 @@ import { apps, copied, type OnCall, startOnCall } from "./on-call.ts";
 /** "canary" and "dev" are also names of stages. */
 const names = ["cart", "canary-checker", "mail", "pay", "dev-portal", "wiki"];
 const withSidecar = new Set(["cart", "mail"]);
-/** Only its fleet.yaml ever changes. The failure of the Job is told in its name, and so is not taken for that of another app. */
+/**
+ * Only its fleet.yaml ever changes. The Job's failure is reported under its name, so it is not mistaken for another app's
+ * failure.
+ */
 const typoApp = "rules";
 const stages = ["staging", "prod"];
 
-/** What git has. An app without an image is removed. */
+/** The content in git. An app without an image is removed. */
 interface Repository {
   readonly images: Record<string, string | undefined>;
   readonly refused: Set<string>;
@@ -26,7 +29,7 @@ interface Repository {
 
 function filesOf({ images, refused, stagingValues, shared }: Repository): Files {
   const files = names.flatMap((app) => {
-    // A sidecar moves with the shared file, so that some changes move only a part.
+    // A sidecar's version changes with the shared file, so that some changes update only one component.
     const sidecars = withSidecar.has(app) ? [`acme/redis:7.${shared}`] : [];
     const own = {
       [`apps/${app}/fleet.yaml`]: "{}\n",
@@ -40,7 +43,7 @@ function filesOf({ images, refused, stagingValues, shared }: Repository): Files 
   return Object.fromEntries(files) as Files;
 }
 
-/** All that a stage's cluster is to run of an app; undefined if it is removed. */
+/** Everything that a stage's cluster should run for an app; undefined if the app is removed. */
 function contentOf({ images, refused, stagingValues, shared }: Repository, app: string, stage: string): string | undefined {
   return images[app] && JSON.stringify([images[app], refused.has(app), shared, stage === "staging" && (stagingValues[app] ?? 0)]);
 }
@@ -76,7 +79,7 @@ function eventsOf({ posts }: OnCall): readonly AppEvent[] {
   return posts.flatMap(({ path, body }) => (path === "/log" ? (body as unknown as AppEvent) : []));
 }
 
-/** Returns a function that gives the true health at a rest. */
+/** Returns a function that gives the actual health in a steady state. */
 function following(truths: readonly AppTruth[]): (now: number) => readonly TrueHealth[] {
   const ranMs = new Map<AppTruth, number>();
   return (now) =>
@@ -89,9 +92,9 @@ function following(truths: readonly AppTruth[]): (now: number) => readonly TrueH
 }
 
 /**
- * Plays a random story of six apps in two stages, and judges it at each rest. Every second ends with a Job that fails for several
- * commits, on each Fleet in turn. The judges need targets, so a story without them is only
- * compared with its twin (test/stories/stages/twins.ts).
+ * Runs a random story of six apps in two stages, and checks it at each steady state. Every second story ends with a Job that
+ * fails for several commits, on each Fleet version in turn. The judges need targets, so a story without them is only compared
+ * with its counterpart (test/stories/stages/twins.ts).
  */
 export async function playApps(seed: number, playing: Playing<OnCall> & { readonly hasStages?: boolean } = {}) {
   const { hasStages = true, sabotage } = playing;
@@ -123,7 +126,7 @@ export async function playApps(seed: number, playing: Playing<OnCall> & { readon
     ...judgePager(healths(it.now()), { alerts: it.alerts, pagesForEdits: false }),
     ...(await agreement()),
   ];
-  // The simulated Job refuses a GitRepo without any bundle.
+  // The simulated Job rejects a GitRepo without any bundle.
   const kept = fleet.division === "a GitRepo for each app" ? names : ["cart"];
   const plot = { kept, it, dice, repository, outages, story, merges, truths, contents };
   const outcome = (findings: readonly string[]) => ({
@@ -147,10 +150,10 @@ export async function playApps(seed: number, playing: Playing<OnCall> & { readon
   const mergesBefore = merges.length;
   await setFleetYaml(plot, "a: [\n");
   for (let act = 13; act <= 17; act += 1) await playAct(plot, { act, isMerge: act % 2 === 1 });
-  // `judgeApps` knows no alert of the Job, so only the law of agreement judges the rest at which that is open.
+  // `judgeApps` does not support the Job's alert, so only the agreement check runs while that alert is open.
   const blocked = await afterRest(agreement);
   if (blocked.findings.length > 0) return blocked;
-  // The changes that were held up reach the clusters with the repair.
+  // The blocked changes reach the clusters with the fix.
   merges.push(...merges.slice(mergesBefore).map((held) => ({ ...held, ms: it.now() })));
   await setFleetYaml(plot, "{}\n");
   return await afterRest(judge);
@@ -200,7 +203,7 @@ async function pauseWithFault({ it, dice, outages, story, truths, contents }: Pl
   await watch(it, { truths, contents, pauseMs: pauseMs - faultMs });
 }
 
-/** Lets time pass, and notes every few seconds what the clusters really run. */
+/** Advances the time, and records every few seconds what the clusters actually run. */
 async function watch(
   it: OnCall,
   { truths, contents, pauseMs }: { truths: readonly AppTruth[]; contents: Map<string, Repository>; pauseMs: number },

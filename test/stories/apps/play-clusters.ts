@@ -6,7 +6,10 @@ import { startTroubledFleet, type TroubledFleet } from "./troubled-fleet.ts";
 /** Longer than three check-ins, and the wait after a restart. */
 const restMinutes = 65;
 
-/** Plays a random story of clusters that die, return and reboot. Cart is down in dev all the time. At the end all is mended. */
+/**
+ * Runs a random story of clusters that go offline, return and reboot. Cart is down in dev all the time. At the end, everything is
+ * fixed.
+ */
 export async function playClusters(seed: number, { sabotage }: Pick<Playing<TroubledFleet>, "sabotage"> = {}) {
   const dice = new Dice(seed).fork("clusters");
   const fleet = drawFleet(seed, ["dev", "prod", "prod"]);

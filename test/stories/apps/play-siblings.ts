@@ -11,7 +11,7 @@ const fleet = { division: "a GitRepo for each app", stages: { c1: "prod", c2: "p
 /** This long after apps went down, their pages are being gathered and sent. */
 const pagesMs = 610_000;
 
-/** Most acts hit several GitRepos at once, and a repair often leaves some of them out. */
+/** Most acts affect several GitRepos at once, and a fix often skips some of them. */
 class Plot {
   readonly story = [fleetText(fleet)];
   readonly happenings: Happening[] = [];
@@ -69,7 +69,7 @@ class Plot {
     return `#${number} ${act} ${chosen.join(", ")}`;
   }
 
-  /** Fleet does not try a failed Job again by itself, so the GitRepos can get free one group after the other. */
+  /** Fleet does not retry a failed Job by itself, so the GitRepos can be unblocked one group at a time. */
   async #block(): Promise<void> {
     this.#blocked = this.#some(siblings);
     await this.#runJobs(this.#blocked, "serverDown");
@@ -93,7 +93,7 @@ class Plot {
     await this.#rest();
   }
 
-  /** An outage and a crash are drawn apart, because only both together make a repeat with other parts. */
+  /** An outage and a crash are chosen independently, because only their combination causes a retry with different parts. */
   async #pause(text: string): Promise<void> {
     const [it, dice] = [this.#it, this.#dice];
     const [outage, outageMs] = [dice.weighted({ "": 2, receiverMs: 1, answersMs: 1 }), dice.pick([30_000, 200_000, 800_000])];
@@ -113,7 +113,9 @@ class Plot {
 
 const troubles = (chosen: readonly string[], harm: "down" | "blocked") => chosen.map((app) => `${app} is ${harm}` as const);
 
-/** Plays a random story of six GitRepos, whose messages are joined and whose alerts are shared. At its end all is mended. */
+/**
+ * Runs a random story of six GitRepos, whose messages are joined and whose alerts are shared. At the end, everything is fixed.
+ */
 export async function playSiblings(seed: number, { sabotage }: Pick<Playing<World>, "sabotage"> = {}) {
   await using it = await startWorld({ files: apps(...siblings), seed, ...estateOf(fleet, siblings) });
   sabotage?.(it);

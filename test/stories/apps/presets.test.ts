@@ -3,7 +3,7 @@ import { apps, copied, shipped, startOnCall } from "./on-call.ts";
 
 const files = apps("cart", "pay");
 
-test("`when` narrows the pager, which hears nothing of another stage, not even an end", async () => {
+test("`when` restricts the pager, which gets nothing for another stage, not even a resolve", async () => {
   await using it = await startOnCall({ files }, { pagerduty: shipped("pagerduty", { when: 'stage == "prod"' }) });
   await it.pass();
   for (const isHealthy of [false, true]) {
@@ -19,7 +19,7 @@ test("`when` narrows the pager, which hears nothing of another stage, not even a
 });
 
 test.each(["rollout.clusters.failed > 0", 'type == "AppFailed"', "!endsFailure"])(
-  "the end of an alert passes `when: %s`",
+  "the resolve of an alert passes `when: %s`",
   async (when) => {
     await using it = await startOnCall({ files }, { pagerduty: shipped("pagerduty", { when }) });
     await it.pass();

@@ -25,7 +25,7 @@ async function start(events: readonly string[]) {
 }
 
 test.each(["AppFailed", "GitRepoFailed"])(
-  "%s mentions whoever pushed the failing commit, and no other of its poll",
+  "%s mentions whoever pushed the failing commit, and no other pusher in the same poll",
   async (event) => {
     await using it = await start([event]);
     await it.push("author1", bundles({ "apps/pay": "nowhere/pay:2" }));
@@ -36,7 +36,7 @@ test.each(["AppFailed", "GitRepoFailed"])(
   },
 );
 
-test("a message that waits through a restart keeps its mention", async () => {
+test("a message that stays queued across a restart keeps its mention", async () => {
   await using it = await start(["AppFailed"]);
   const { receiver } = it.stage;
   it.stage.receiver = () => ({ status: 503, headers: {}, body: "" });
@@ -48,7 +48,7 @@ test("a message that waits through a restart keeps its mention", async () => {
   expect(it.mentioned()).toEqual(["<@U1>"]);
 });
 
-test("a name in git is not taken for a login", async () => {
+test("a name in git is not treated as a login", async () => {
   await using it = await start(["AppFailed"]);
   await it.host.git.commit(bundles({ "apps/pay": "nowhere/pay:2" }), { authorName: "author1" });
   await it.publish();

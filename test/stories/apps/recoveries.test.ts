@@ -6,13 +6,13 @@ import { chart, startWorld, tags } from "../stages/world.ts";
 import { deploysMs, startStory } from "./agreement-story.ts";
 import { apps, failsMs, shipped } from "./on-call.ts";
 
-// A recovery says what ended the problem, and a change that leaves the version alone is not announced as a version.
+// A recovery names what fixed the problem, and a change that keeps the version is not announced as a new version.
 
 const release = (tag: string, ...names: readonly string[]) =>
   bundles(Object.fromEntries(names.map((it) => [`apps/${it}`, `acme/${it}:${tag}`])));
 const files = apps("cart", "pay");
 
-test("after a revert, the app is back on its version, and the message says what was reverted", async () => {
+test("after a revert, the app is back on its version, and the message names what was reverted", async () => {
   await using it = await startStory({ files, hasLabels: true });
   await it.merge("Typo", release("2.l", "cart"), failsMs);
   it.chat();
@@ -48,7 +48,7 @@ test.each([
   expect(it.chat().map(plain)).toEqual([`✅ cart is back on 1 in staging and prod${rest}`]);
 });
 
-test("the revert of a change that was deployed before it failed says what was reverted", async () => {
+test("the revert of a change that was deployed before it failed names what was reverted", async () => {
   await using it = await startStory({ files, hasLabels: true });
   await it.merge("Two", release("2", "cart"), deploysMs);
   for (const cluster of ["c1", "c2"]) it.setHealthy("cart", cluster, false);
@@ -60,7 +60,7 @@ test("the revert of a change that was deployed before it failed says what was re
   ]);
 });
 
-test("a revert ends a warning as soon as its pull request says that it is deployed", async () => {
+test("a revert resolves a warning as soon as its pull request shows it as deployed", async () => {
   const options = { files: { ...app("cart", "acme/cart:1"), ...app("pay", "acme/pay:1") }, workloadAccess: everyCluster };
   await using it = await startStory({ ...options, hasLabels: true });
   await it.stage.notify("living", shipped("slack-one-message"));
@@ -75,7 +75,7 @@ test("a revert ends a warning as soon as its pull request says that it is deploy
   expect(it.chat().map(plain)).toEqual([]);
 });
 
-test("a change that leaves the version alone is called a change, when it fails, is reverted and is deployed", async () => {
+test("a change that keeps the version is called a change when it fails, is reverted and is deployed", async () => {
   await using it = await startStory({ files });
   await it.merge("Odd", { "apps/cart/odd.yaml": "kind: Nothing\n" }, failsMs);
   expect([...it.chat(), ...(await it.toldTo(1))]).toEqual([
@@ -96,7 +96,7 @@ test("a change that leaves the version alone is called a change, when it fails, 
   await it.agreed();
 });
 
-test("a change of Helm values that leaves their tag alone is called a change", async () => {
+test("a change of Helm values that keeps their tag is called a change", async () => {
   await using it = await startWorld({ files: { ...apps("wiki"), ...chart("web", { dev: "1.0", test: "1.0", prod: "1.0" }) } });
   await it.merge("Release", tags("web", { prod: "1.1" }), deploysMs);
   await it.merge("Resize", tags("web", { prod: "1.1\nreplicas: 3" }), deploysMs);

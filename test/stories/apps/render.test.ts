@@ -20,7 +20,7 @@ interface Texts {
   readonly comment: readonly string[];
 }
 
-/** Leaves out the markers, and the list of changes: the sample also changes a chart and a source. */
+/** Omits the markers and the list of changes, because the sample also changes a chart and a source. */
 function visibleLines(comment: string): readonly string[] {
   return comment.split("\n").filter((it) => it !== "" && !/^(<!--|Image:|Changes:)/.test(it));
 }

@@ -3,7 +3,7 @@ import { altering, expectFound } from "../random/sabotage.ts";
 import { playClusters } from "./play-clusters.ts";
 import type { TroubledFleet } from "./troubled-fleet.ts";
 
-/** Fleet then reports that no Pod serves, which has the short grace of an error. */
+/** Fleet then reports that no Pod is available, which gets the short grace period of an error. */
 function hidingPods(it: TroubledFleet): void {
   const setPods = it.setPods.bind(it);
   it.setPods = (app, clusters, available) => setPods(app, clusters, available === "all" ? available : "0/2", { isError: true });
@@ -12,4 +12,4 @@ function hidingPods(it: TroubledFleet): void {
 test.each([
   ["the pager gets no trigger", altering(/"trigger"/, '"resolve"'), /^a missing call/],
   ["a drain looks like an outage", hidingPods, /^a needless call/],
-])("sabotage: it is found if %s", (_, sabotage, finding) => expectFound(finding, (seed) => playClusters(seed, { sabotage })));
+])("sabotage: it is detected if %s", (_, sabotage, finding) => expectFound(finding, (seed) => playClusters(seed, { sabotage })));

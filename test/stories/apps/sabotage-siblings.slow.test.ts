@@ -43,6 +43,6 @@ test.each([
     /^no alert: wiki is down/,
   ],
   ["a later outage joins an open alert", () => altered(matches(/dedup_key/), /"fleet\/[^"]*"/, '"shared"'), /^nobody was called/],
-])("sabotage: it is found if %s", (_, sabotaged, finding) => {
+])("sabotage: it is detected if %s", (_, sabotaged, finding) => {
   expect(judgeSiblings(siblings, sabotaged())).toContainEqual(expect.stringMatching(finding));
 });

@@ -23,7 +23,7 @@ test.each([
   ["an alert is not resolved", dropping(/"event_action": "resolve"/), /alert is left open/, 2],
   ["a restart forgets the open failures", forgettingFailures, /told twice/],
   ["an event has another stage than the board", altering(/"stage":"prod"/, '"stage":"live"'), /^stage: .* has the stage "live"/],
-])("sabotage: it is found if %s", async (_, sabotage, finding, first?: number) => {
+])("sabotage: it is detected if %s", async (_, sabotage, finding, first?: number) => {
   await expectFound(finding, (seed) => playApps(seed, { sabotage }), first);
 });
 
@@ -45,7 +45,7 @@ test.each([
   ],
   ["the gauge lacks a series", withGauge((series) => series.slice(1)), /^a series is missing/],
   ["the gauge keeps a series", withGauge((series) => [...series, "prod wiki down"]), /^a series is left over/],
-])("sabotage at night: it is found if %s", async (_, sabotage, finding, first?: number) => {
+])("sabotage at night: it is detected if %s", async (_, sabotage, finding, first?: number) => {
   // A failure grows only in a GitRepo with many clusters.
   const fleet = { ...undividedAndAlone, stages: { c1: "staging", c2: "prod", c3: "prod", c4: "prod", c5: "prod" } };
   await expectFound(finding, (seed) => playAlerts(seed, { fleet, sabotage }), first);

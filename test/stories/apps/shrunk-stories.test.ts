@@ -5,14 +5,14 @@ import { withOutages } from "./faults.ts";
 import { apps, failsMs } from "./on-call.ts";
 import { columnsOf } from "../../support/samples/ask-history.ts";
 
-// Each of these is what a random story has come down to.
+// Each of these tests is a random story, reduced to a minimal case.
 
 const files = { ...apps("cart", "rules", "wiki"), "apps/wiki/staging.yaml": "value: 0\n" };
 const unreadable = { "apps/rules/fleet.yaml": "a: [\n" };
 const readable = { "apps/rules/fleet.yaml": "{}\n" };
 const forStaging = { "apps/wiki/staging.yaml": "value: 1\n" };
 
-test("the repair of a Job is told in each stage, also in one with a sick app", async () => {
+test("the fix of a Job is reported in each stage, including one with an unhealthy app", async () => {
   await using it = await startStory({ files, hasStages: true, fleetVersion: "0.17" });
   it.setHealthy("wiki", "c1", false);
   await it.pass();
@@ -31,7 +31,7 @@ test("a change for staging is not blamed in prod, whose last change came with th
   expect(it.rows(3).join()).not.toContain("prod");
 });
 
-test("a change for staging that was held up keeps no failure in prod", async () => {
+test("a blocked change for staging keeps no failure in prod", async () => {
   await using it = await startStory({ files, hasStages: true });
   await it.merge("Break", unreadable);
   const { sha, headSha } = await it.merge("Staging", forStaging);
@@ -43,7 +43,7 @@ test("a change for staging that was held up keeps no failure in prod", async () 
     ]);
 });
 
-test("a change that was held up, and undoes another one, still has the name of its app", async () => {
+test("a blocked change that undoes another one still has the name of its app", async () => {
   await using it = await startStory({ files: { ...files, "apps/cart/odd.yaml": "a: 1\n" }, hasStages: true });
   await it.merge("Break", unreadable);
   for (const text of ["a: 2\n", "a: 1\n"]) await it.merge("Cart", { "apps/cart/odd.yaml": text });
@@ -64,7 +64,7 @@ test("a change that ran while the git host was down has the name of its app, and
   ]);
 });
 
-test("a change that undoes another one of its poll has not failed with the app that broke beside it", async () => {
+test("a change that undoes another one in its poll does not fail with another app that broke at the same time", async () => {
   await using it = await startStory({ files: { ...files, "apps/cart/odd.yaml": "a: 1\n" } });
   for (const text of ["a: 2\n", "a: 1\n"]) await it.merge("Cart", { "apps/cart/odd.yaml": text }, 0);
   await it.merge("Typo", bundles({ "apps/wiki": "nowhere/wiki:2" }), failsMs);
@@ -72,7 +72,7 @@ test("a change that undoes another one of its poll has not failed with the app t
   expect([placesOf(2), placesOf(3)]).toEqual([["house | blocked"], ["wiki | failed"]]);
 });
 
-test("a sick neighbour keeps its name in a comment that is edited after its removal", async () => {
+test("an unhealthy neighbour keeps its name in a comment that is edited after its removal", async () => {
   await using it = await startStory({ files: { ...files, "apps/cart/odd.yaml": "a: 1\n" } });
   await it.merge("Typo", bundles({ "apps/wiki": "nowhere/wiki:2" }), failsMs);
   await it.merge("Cart", { "apps/cart/odd.yaml": "a: 2\n" }, deploysMs);
@@ -92,7 +92,7 @@ test("a change for staging is not blamed in prod for the app that was released i
   expect([it.rows(1), it.rows(2)]).toEqual([["staging ✅ Deployed", "prod ❌ Failed"], ["staging ✅ Deployed"]]);
 });
 
-test("a change is not held up by a sick app in which it only undoes a change of its poll", async () => {
+test("a change is not blocked by an unhealthy app in which it only undoes a change from the same poll", async () => {
   await using it = await startStory({ files: { ...files, "apps/wiki/odd.yaml": "a: 1\n" } });
   await it.merge("Typo", bundles({ "apps/wiki": "nowhere/wiki:2" }), failsMs);
   await it.merge("On", { "apps/wiki/odd.yaml": "a: 2\n" }, 0);

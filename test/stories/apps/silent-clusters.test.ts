@@ -17,15 +17,15 @@ async function silence(it: TroubledFleet, clusters: readonly string[]): Promise<
   await it.minutes(50);
 }
 
-describe("a silent cluster", () => {
-  test("is told with its stage, its last check-in and its apps", async () => {
+describe("an offline cluster", () => {
+  test("is reported with its stage, its last check-in and its apps", async () => {
     await using it = await started();
     await silence(it, ["c2"]);
     expect(texts(it)).toEqual([expect.stringMatching(/^❌ Cluster c2 \(prod\) .* at 12:15 UTC on 23 Nov\. .* · cart, pay$/)]);
     expect(it.alerts[0]!.summary).toMatch(/^fleet-default: Cluster c2 \(prod\) is offline: .* · cart, pay$/);
   });
 
-  test("shares an alert with those that died with it, although each has its own moment to check in", async () => {
+  test("shares an alert with those that went offline with it, although their check-in times differ", async () => {
     await using it = await started();
     for (const cluster of production) {
       it.setOnline([cluster], false);
@@ -44,7 +44,7 @@ describe("a silent cluster", () => {
     expect(it.calls()).toEqual(["ended"]);
   });
 
-  test("that is deleted while Signalman is down loses its alert", async () => {
+  test("that is deleted while Signalman is down has its alert resolved", async () => {
     await using it = await started();
     await silence(it, ["c2"]);
     it.stage.kill();
@@ -54,7 +54,7 @@ describe("a silent cluster", () => {
     expect(it.calls()).toEqual(["ended"]);
   });
 
-  test("that comes and goes while the pager is down leaves no alert open", async () => {
+  test("that goes offline and returns while the pager is down leaves no alert open", async () => {
     await using it = await started();
     await silence(it, ["c2"]);
     const { receiver } = it.stage;
@@ -68,7 +68,7 @@ describe("a silent cluster", () => {
   });
 });
 
-describe("nobody is surprised", () => {
+describe("no unexpected notification is caused", () => {
   test("by an outage of the management cluster, after which the agents need minutes", async () => {
     await using it = await started();
     it.stage.kill();
@@ -80,7 +80,7 @@ describe("nobody is surprised", () => {
     expect([it.headlines(), it.calls()]).toEqual([[], []]);
   });
 
-  test("by a cluster that was silent before the presets reported clusters, or by a kind that a destination does not list", async () => {
+  test("by a cluster that was offline before the presets reported clusters, or by an event type that is not listed", async () => {
     await using it = await started();
     const old = { events: ["AppFailed", "AppRecovered", "AppRemoved"] };
     for (const name of ["slack", "pagerduty"]) await it.stage.notify(name, plain(shipped(name, old)));
@@ -92,7 +92,7 @@ describe("nobody is surprised", () => {
     expect([it.headlines(), it.calls()]).toEqual([[], []]);
   }, 120_000);
 
-  test("in an edge fleet, although only its statuses have maxOffline. Beyond that number, the new silence calls", async () => {
+  test("in an edge fleet, although only its statuses have maxOffline; a cluster above that limit pages", async () => {
     await using it = await started();
     await it.stage.notify("deployments", { ...readmeInstall().spec, maxOffline: 1 });
     it.setPods("pay", ["c2"], "0/2");
@@ -127,7 +127,7 @@ describe("nobody is surprised", () => {
   });
 });
 
-test("a pager whose events lack the end of a failure still resolves its alerts", async () => {
+test("a pager whose events omit the recovery still resolves its alerts", async () => {
   await using it = await started();
   await it.stage.notify("pagerduty", plain(shipped("pagerduty", { events: ["AppFailed"] })));
   it.setPods("pay", ["c2"], "0/2");
@@ -140,7 +140,7 @@ test("a pager whose events lack the end of a failure still resolves its alerts",
 describe("nobody is blamed", () => {
   const outcomeOf = async (it: TroubledFleet, number: number) => (await it.toldTo(number)).join(" ");
 
-  test("for a drain soon after their change, and the app beside it still deploys", async () => {
+  test("for a drain soon after their change, and the other app still deploys", async () => {
     await using it = await started("one GitRepo");
     await it.raise("pay");
     it.setPods("pay", ["c2"], "1/2", { isError: true });
@@ -152,7 +152,7 @@ describe("nobody is blamed", () => {
     expect(it.calls()).toEqual([]);
   });
 
-  test("for a new cluster on which their app does not start, also beside a sick app", async () => {
+  test("for a new cluster on which their app does not start, even next to an unhealthy app", async () => {
     await using it = await started("one GitRepo");
     it.setPods("cart", ["c1"], "0/2");
     await it.raise("pay");
@@ -165,7 +165,7 @@ describe("nobody is blamed", () => {
     expect(JSON.stringify(it.posts)).not.toContain("<@");
   });
 
-  test("while Fleet's controller is down. A broken change answers for itself afterwards", async () => {
+  test("while Fleet's controller is down; a broken change is blamed afterwards", async () => {
     await using it = await started("one GitRepo");
     it.fleet.mishaps.setControllerDown(true);
     await it.merge("Break pay", bundles({ "apps/pay": "nowhere/pay:2" }), 900_000);
@@ -187,7 +187,7 @@ test("a rollout that gets only half of its Pods ready pages", async () => {
   expect(it.calls()).toEqual(["open"]);
 });
 
-test("rounds of an error call once more after the first, and then no more", async () => {
+test("a recurring error pages once more after the first time, and then no more", async () => {
   await using it = await started();
   for (let round = 0; round < 6; round += 1) {
     it.setPods("pay", production, "0/2", { isError: true });

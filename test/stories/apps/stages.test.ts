@@ -61,7 +61,7 @@ test("a cluster that runs the folders of two stages counts once in the message a
   expect(it.chat("/counts")).toEqual(["2/2"]);
 });
 
-test("a sibling that comes renames an app on the board without a commit, and its open alert still ends", async () => {
+test("a new sibling GitRepo renames an app on the board without a commit, and its open alert is still resolved", async () => {
   await using it = await startStory({ files, gitRepos: [{ name: "shop-dev", paths: ["one"], cluster: "c1" }] });
   const place = { gitRepo: "shop-dev", path: "one", cluster: "c1" };
   it.stage.fleet.setHealthy(place, false);
@@ -75,7 +75,7 @@ test("a sibling that comes renames an app on the board without a commit, and its
   expect(it.alerts).toMatchObject([{ summary: expect.stringContaining("shop-dev (shop 1) is degraded"), isOpen: false }]);
 });
 
-test("an app's health tells an edit from a missing resource and from Pods that are down", async () => {
+test("an app's health distinguishes an edit from a missing resource and from Pods that are down", async () => {
   await using it = await startStory({ files: apps("cart", "pay", "wiki") });
   for (const name of ["cart", "pay"]) it.setWhole(name, "c1", false);
   it.stage.fleet.deleteWorkload({ gitRepo: "house", path: "apps/pay", cluster: "c1" });

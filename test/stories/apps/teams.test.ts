@@ -18,7 +18,7 @@ const to = (path: string, changes: object = {}) =>
 const options = { files, hasStages: false };
 
 test.each(['app.name == "pay"', 'app.labels["team"] == "pay"', 'app.namespace == "house" && app.bundle.endsWith("-pay")'])(
-  "the filter %s gets one app's changes, failures and ends, and its uninstalling",
+  "the filter %s gets one app's changes, failures, recoveries and uninstall",
   async (when) => {
     await using it = await startOnCall(options, { pay: to("pay", { when }) });
     await it.merge("Break", { "apps/pay/odd.yaml": "kind: Nothing\n" }, failsMs);
@@ -48,7 +48,7 @@ test("a template that chooses the channel by the app gives each team its part of
   ]);
 });
 
-test("a channel that does not exist holds up no other team", async () => {
+test("a channel that does not exist blocks no other team", async () => {
   await using it = await startOnCall(options, { routed: to("team-{{app.labels.team}}") });
   it.stage.receiver = (request) => (request.url.endsWith("shop") ? { status: 404, headers: {}, body: "" } : it.carryOut(request));
   await it.merge("Cart", { "apps/cart/limits.yaml": "limit: 2\n" });
@@ -57,7 +57,7 @@ test("a channel that does not exist holds up no other team", async () => {
   expect(it.chat("/team-pay")).toEqual(["❌ pay 1 is degraded on 1 of 2 clusters (house)"]);
 });
 
-test("muting an app leaves no alert open, and its failure is heard once it is no longer muted", async () => {
+test("muting an app leaves no alert open, and its failure is reported once it is unmuted", async () => {
   const muted = shipped("pagerduty", { when: 'app.name != "wiki"' });
   await using it = await startOnCall(options);
   it.deleteWorkload("wiki", "c1");

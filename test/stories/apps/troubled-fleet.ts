@@ -28,13 +28,13 @@ export async function startTroubledFleet(
     raise: (app: string, passMs = 180_000) => it.merge(`Raise ${app}`, raised([app], String(it.merges.length + 2)), passMs),
     setOnline: (clusters: readonly string[], isOnline: boolean) =>
       clusters.forEach((one) => fleet.setClusterOnline(one, isOnline)),
-    /** `available` is such as "1/2", or "all". */
+    /** `available` is a count such as "1/2", or "all". */
     setPods(app: string, clusters: readonly string[], available: string, { isError = false } = {}) {
       const change =
         available === "all" ? { isHealthy: true, pods: undefined } : { isHealthy: false, pods: { available, isError } };
       for (const cluster of clusters) fleet.mishaps.changeLive(it.placeOf(app, cluster), change);
     },
-    /** For each call, whether its alert is still open. */
+    /** For each page, whether its alert is still open. */
     calls: () => it.alerts.map((one) => (one.isOpen ? "open" : "ended")),
   };
 }

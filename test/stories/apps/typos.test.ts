@@ -24,7 +24,7 @@ test("a typo in the pager's filter loses no resolve and no page, also after a re
   ]);
 });
 
-test("a pager that is invalid without a saved spec, as at an upgrade from 0.5.0, resolves its alert once it is corrected", async () => {
+test("an invalid pager without a saved spec, as in an upgrade from 0.5.0, resolves its alert once it is fixed", async () => {
   await using it = await startOnCall({ files: apps("cart", "pay") }, { pagerduty: pagerWith("production") });
   it.setHealthy("cart", "c2", false);
   await it.pass();
@@ -40,7 +40,7 @@ test("a pager that is invalid without a saved spec, as at an upgrade from 0.5.0,
   expect(it.alerts).toMatchObject([{ isOpen: false }]);
 });
 
-test("the last sent time covers a resolve, although the app's stream is deleted with it", async () => {
+test("a resolve updates the last sent time, although the app's stream is deleted with it", async () => {
   await using it = await startOnCall({ files: apps("cart", "pay") });
   let requestMs = 0;
   const { receiver } = it.stage;

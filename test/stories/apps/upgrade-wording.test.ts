@@ -3,13 +3,16 @@ import { type VerdictKind, verdictTexts } from "../../../src/core/message/senten
 import { bundles } from "../bundles/estate.ts";
 import { deploysMs, startStory } from "./agreement-story.ts";
 
-// An upgrade from a version that had other words. upgrade.slow.test.ts does the same with what the releases really wrote.
+// An upgrade from a version with different wording. upgrade.slow.test.ts does the same with what the releases actually wrote.
 
 const failsMs = 1_800_000;
 const gate = { name: "gate", github: { commitStatus: { context: "gate/{{gitRepo.name}}", healthyFor: "20m" } } };
 const gitRepos = ["cart", "pay"].map((name) => ({ name, paths: [`apps/${name}`] }));
 
-/** cart has failed, and pay is paused with a pending status. Then Signalman is stopped, and the next version has other words. */
+/**
+ * cart has failed, and pay is paused with a pending status. Then Signalman is stopped, and the next version has different
+ * wording.
+ */
 async function startBeforeUpgrade() {
   const it = await startStory({ files: bundles({ "apps/cart": "acme/cart:1", "apps/pay": "acme/pay:1" }), gitRepos });
   await it.stage.notify("gate", { destinations: [gate] });
@@ -58,7 +61,7 @@ test("an upgrade posts no status and edits no comment", async () => {
   await rewordStatuses(it, { keepsNumber: false });
   await it.stage.restart(failsMs);
   expect(it.writes).toEqual([]);
-  // Every restart compares a pending status with the git host, so the next one gives it the new words.
+  // Every restart compares a pending status with the git host, so the next restart updates its wording.
   await it.stage.restart(failsMs);
   expect(it.writes).toEqual([expect.stringMatching(/^\{"state":"pending"/)]);
 });
@@ -92,7 +95,7 @@ test("a state that changes during the upgrade is reported", async () => {
   expect(await it.toldTo(1)).toContainEqual(expect.stringMatching(/^success: pay 2 (?:is )?deployed/));
 });
 
-test("a settled comment keeps its words through later commits, a forced sync and an outage", async () => {
+test("a settled comment keeps its wording through later commits, a forced sync and an outage", async () => {
   await using it = await startStory({ files: bundles({ "apps/cart": "acme/cart:1", "apps/pay": "acme/pay:1" }), gitRepos });
   await it.merge("Pay 2", bundles({ "apps/pay": "acme/pay:2" }), 3 * failsMs);
   const settled = it.comment(1);

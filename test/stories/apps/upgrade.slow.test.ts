@@ -24,7 +24,10 @@ import { isNight } from "../../night.ts";
 
 const folder = join(import.meta.dirname, "../../upgrade/stored/open-alerts");
 
-/** Plays the story without Signalman, and puts all that the earlier version left into the world. The next restart is the upgrade. */
+/**
+ * Runs the story without Signalman, and loads everything that the earlier version left behind into the world. The next restart is
+ * the upgrade.
+ */
 async function prepareUpgrade(world: World, left: LeftBehind, play = playFailures): Promise<void> {
   const { stage, host } = world;
   const writes = [...left.writes];
@@ -55,7 +58,7 @@ function openAlerts(posts: readonly Post[]): readonly string[] {
   return [...last].flatMap(([alert, page]) => (page.startsWith("trigger") ? alert : [])).toSorted();
 }
 
-/** The files of the releases. Those that main wrote after 0.4.0, between two releases, are played at night. */
+/** The files of the releases. Those that main wrote after 0.4.0, between two releases, are used only in the nightly run. */
 function playedFilesIn(path: string): readonly string[] {
   return readdirSync(path).filter((it) => isNight || !/^0\.4\.0-[0-9a-f]{7}/.test(it));
 }
@@ -73,13 +76,13 @@ describe.each(playedFilesIn(folder))("an upgrade from %s", (file) => {
     for (const text of ['"state":"failure"', "### ❌"]) expect(written).toContain(text);
   });
 
-  test("sends nothing, and each alert ends under its key when its apps are healthy", async () => {
+  test("sends nothing, and each alert is resolved under its key when its apps are healthy", async () => {
     await using world = await startWorld();
     await prepareUpgrade(world, left);
     const beginnings = () => world.stage.histories.all.map((it) => it.knownSinceMs);
     const stored = beginnings();
     await world.stage.restart(4 * failsMs);
-    // The second process reads what the first one made of the earlier records.
+    // The second process reads the earlier records as the first process converted them.
     await world.stage.restart(failsMs);
     expect({ posts: world.posts, writes: world.writes }).toEqual({ posts: [], writes: [] });
     await heal(world);
@@ -91,7 +94,7 @@ describe.each(playedFilesIn(folder))("an upgrade from %s", (file) => {
     expect(states).toContainEqual(expect.stringMatching(/^deployed(?:, later changed)?$/));
   });
 
-  test("a switch from the copied recipes to presets repeats nothing, and each alert ends under its key", async () => {
+  test("a switch from the copied recipes to presets repeats nothing, and each alert is resolved under its key", async () => {
     await using world = await startWorld();
     await prepareUpgrade(world, left);
     await world.stage.restart(failsMs);
@@ -113,7 +116,7 @@ describe.each(playedFilesIn(folder))("an upgrade from %s", (file) => {
 });
 
 test.each(playedFilesIn(join(folder, "../blocked")))(
-  "an upgrade from %s with blocked GitRepos sends nothing, and their alerts end",
+  "an upgrade from %s with blocked GitRepos sends nothing, and their alerts are resolved",
   async (file) => {
     const left = JSON.parse(readFileSync(join(folder, "../blocked", file), "utf8")) as LeftBehind;
     const open = openAlerts(left.pages);
@@ -122,7 +125,8 @@ test.each(playedFilesIn(join(folder, "../blocked")))(
     await prepareUpgrade(world, left, playBlocks);
     await world.stage.restart(4 * failsMs);
     await world.stage.restart(failsMs);
-    // The one exception corrects a wrong result: 0.3.0 has failed the deployed change of scanner for the forced sync.
+    // The one exception corrects a wrong result: 0.3.0 marked the deployed change of scanner as failed because of the forced
+    // sync.
     const { corrections = [], others = [] } = Object.groupBy(world.writes, (it) =>
       JSON.stringify(it.body).includes("scanner 1.1") ? "corrections" : "others",
     );
@@ -135,7 +139,7 @@ test.each(playedFilesIn(join(folder, "../blocked")))(
 );
 
 test.each(playedFilesIn(folder).filter((it) => it.startsWith("0.5.0")))(
-  "an upgrade from %s edits its comments and announcements when their failures end, and adds none",
+  "an upgrade from %s edits its comments and announcements when their failures are resolved, and adds none",
   async (file) => {
     await using world = await startWorld();
     await prepareUpgrade(world, JSON.parse(readFileSync(join(folder, file), "utf8")) as LeftBehind);
@@ -150,7 +154,7 @@ test.each(playedFilesIn(folder).filter((it) => it.startsWith("0.5.0")))(
 );
 
 test.each(playedFilesIn(join(folder, "../silent-clusters")))(
-  "an upgrade from %s with silent clusters sends nothing, and their alerts are resolved",
+  "an upgrade from %s with offline clusters sends nothing, and their alerts are resolved",
   async (file) => {
     const left = JSON.parse(readFileSync(join(folder, "../silent-clusters", file), "utf8")) as LeftBehind;
     const open = openAlerts(left.pages);
@@ -166,7 +170,7 @@ test.each(playedFilesIn(join(folder, "../silent-clusters")))(
   },
 );
 
-test("an upgrade from 0.4.0 that changes stages only pages for the outages that were silenced", async () => {
+test("an upgrade from 0.4.0 that changes stages pages only for the outages that were suppressed", async () => {
   const left = JSON.parse(readFileSync(join(folder, "../guessed-stages/0.4.0.jsonl"), "utf8")) as LeftBehind;
   await using world = await startWorld();
   world.stage.exportsApps = true;

@@ -26,7 +26,7 @@ interface Container {
   readonly ranMs?: number;
 }
 
-/** Lets cart's container in prod end after it ran for `ranMs`. */
+/** Terminates cart's container in prod after it ran for `ranMs`. */
 function beginCrash(it: OnCall, { restartCount, ranMs = 45_000 }: Container): void {
   it.setHealthy("cart", "c2", false);
   const [startedAt, finishedAt] = [it.now() - ranMs, it.now()].map((ms) => new Date(ms).toISOString());
@@ -51,7 +51,7 @@ test.each([
   ["one bundle", one],
   ["several bundles", several],
 ])(
-  "%s: a crash loop is told within a minute of its second crash, once, and pages after its grace period [flap]",
+  "%s: a crash loop is posted once within a minute of its second crash, and pages after its grace period [flap]",
   async (_, files) => {
     await using it = await withCartDeployed(files, { mattermost: copiedChat });
     for (const [index, seconds] of recordedDips.entries()) {
@@ -75,7 +75,7 @@ test.each([
 test.each([
   ["its first crash", { restartCount: 0 }],
   ["a crash a week after the last", { restartCount: 3, ranMs: 604_800_000 }],
-])("one restart is no news: %s", async (_, container) => {
+])("one restart is not reported: %s", async (_, container) => {
   await using it = await withCartDeployed(several);
   const before = it.comment(1);
   await crash(it, { ...container, downMs: 40_000 });
@@ -87,7 +87,7 @@ test.each([
 test.each([
   ["one bundle", one],
   ["several bundles", several],
-])("%s: a loop that ends by itself is taken back after ten quiet minutes", async (_, files) => {
+])("%s: a loop that stops by itself is resolved after ten minutes without a crash", async (_, files) => {
   await using it = await withCartDeployed(files);
   const before = it.comment(1);
   await crash(it, { restartCount: 1, downMs: 30_000 });
@@ -101,7 +101,7 @@ test.each([
   ]);
 });
 
-test("the guide's filter for failures keeps the warning of a crash and its end, and no success", async () => {
+test("the guide's filter for failures keeps a crash warning and its recovery, and no success", async () => {
   const guide = readFileSync(join(root, "docs/guide/chat-and-paging.md"), "utf8");
   const when = /^# Problems.*\nwhen: (.*)$/m.exec(guide)![1]!;
   await using it = await withCartDeployed(several, { slack: shipped("slack", { when }) });
@@ -112,7 +112,7 @@ test("the guide's filter for failures keeps the warning of a crash and its end, 
   expect(ofProd(it)).toEqual([expect.stringMatching(/^✅ cart /)]);
 });
 
-test("a crash loop beside a sick app is told too", async () => {
+test("a crash loop next to an unhealthy app is reported too", async () => {
   await using it = await withCartDeployed(several);
   it.setWhole("wiki", "c2", false);
   await it.pass(600_000);
@@ -122,18 +122,18 @@ test("a crash loop beside a sick app is told too", async () => {
   expect([ofProd(it).length, headline(it)]).toEqual([1, "⚠️ cart 1.1.0 is crashing in prod"]);
 });
 
-test("a crash loop that begins together with another app's outage is told, and blames no change", async () => {
+test("a crash loop that begins together with another app's outage is reported, and blames no change", async () => {
   await using it = await withCartDeployed(several);
   it.setHealthy("wiki", "c2", false);
   await crash(it, { restartCount: 1, downMs: 30_000 });
-  // The warning waits for the other app, whose Pods may show the same fault.
+  // The warning waits for the other app, whose Pods may show the same error.
   await it.pass(60_000);
   const warnings = ofProd(it);
   expect(warnings).toEqual([expect.stringMatching(/^⚠️ cart 1.1.0 is crashing in prod/)]);
   expect([warnings[0]!.includes("author1"), headline(it)]).toEqual([false, expect.stringMatching(/^✅/)]);
 });
 
-test("a neighbour's change is green beside the loop, and a fix leaves what was wrong in the comment", async () => {
+test("a neighbour's change is green during the loop, and a fix keeps the previous error in the comment", async () => {
   await using it = await withCartDeployed(several);
   await crash(it, { restartCount: 1, downMs: 30_000 });
   await it.merge("Wiki", app("wiki", "acme/wiki:1.1.0"));
@@ -151,7 +151,7 @@ test("a neighbour's change is green beside the loop, and a fix leaves what was w
   ]);
 });
 
-test("a change that Fleet holds back is not blamed for the Pods of the content before it", async () => {
+test("a change that Fleet delays is not blamed for the Pods of the previous content", async () => {
   await using it = await withCartDeployed(several);
   beginCrash(it, { restartCount: 3, ranMs: 604_800_000 });
   await it.pass(60_000);
@@ -160,7 +160,7 @@ test("a change that Fleet holds back is not blamed for the Pods of the content b
   expect(ofProd(it)).toEqual([]);
 });
 
-test("a fault of Pods during a rollout is posted once, and is a reply to a message that stays current", async () => {
+test("a Pod error during a rollout is posted once, and is a reply to a message that is kept up to date", async () => {
   await using it = await startOnCall(
     { files: several, workloadAccess: everyCluster },
     { living: shipped("slack-one-message"), mattermost: copiedChat },
@@ -180,7 +180,7 @@ test("a fault of Pods during a rollout is posted once, and is a reply to a messa
   expect(ofProd(it)).toEqual([expect.stringMatching(/^❌ cart 1.0.0 → 1.1.l failed in prod/)]);
 });
 
-test("many apps with one fault share a warning", async () => {
+test("many apps with the same error share a warning", async () => {
   const all = (registry: string) =>
     Object.assign({}, ...["a", "b", "c", "d", "e", "f"].map((name) => app(name, `${registry}/${name}:1`)));
   await using it = await startOnCall({ files: all("acme"), workloadAccess: everyCluster });

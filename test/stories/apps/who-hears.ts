@@ -1,6 +1,6 @@
 import { production, type TroubledFleet } from "./troubled-fleet.ts";
 
-/** What happens next, the first lines that the chat then gets, and how many more calls whoever is on call gets. */
+/** What happens next, the first lines that the chat then gets, and the number of additional pages. */
 export type Step = readonly [act: (it: TroubledFleet) => Promise<unknown>, chat: readonly (string | RegExp)[], calls: number];
 
 const doing =
@@ -35,8 +35,8 @@ const unhealthy = "❌ pay 1 is degraded in prod";
 const recovered = "✅ pay 1 has recovered in prod";
 
 /**
- * The rows of the guide's table "Who hears what". Each ends with a well fleet. who-hears.test.ts plays them for the presets, and
- * test/e2e/who-is-paged.test.ts for Prometheus and Alertmanager.
+ * The rows of the guide's table "Who hears what". Each ends with a healthy fleet. who-hears.test.ts runs them for the presets,
+ * and test/e2e/who-is-paged.test.ts for Prometheus and Alertmanager.
  */
 export const rows: Readonly<Record<string, readonly Step[]>> = {
   "clusters stop checking in": [

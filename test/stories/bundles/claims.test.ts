@@ -10,7 +10,7 @@ const files = { ...image("acme/web:1"), ...settings(false, false) };
 const saidTo = (it: Estate, pullRequest: number) => [...it.rows(pullRequest), ...columnsOf(it.status({ pullRequest }), "STATE")];
 const figuresOf = (it: Estate) => (it.history().json() as { histories: { figures: object }[] }).histories[0]!.figures;
 
-test("a setting that is tuned has run, is no failed change, and runs again when its value returns", async () => {
+test("a setting that is tuned later counts as deployed, not failed, and is current again when its value returns", async () => {
   await using it = await startEstate({ files });
   await it.merge("Add", settings(false, false, "pool: 40\n"));
   await it.merge("Raise", settings(false, false, "pool: 60\n"));
@@ -23,7 +23,7 @@ test("a setting that is tuned has run, is no failed change, and runs again when 
   ]);
 });
 
-test("the next release costs no edit of the comment, and one that is overtaken passes, but has no check mark", async () => {
+test("the next release does not edit the comment, and a superseded release passes without a check mark", async () => {
   await using it = await startEstate({ files });
   await it.merge("Two", image("acme/web:2"));
   const { sha } = await it.merge("Three", image("slow/web:3"), 30_000);
@@ -35,7 +35,7 @@ test("the next release costs no edit of the comment, and one that is overtaken p
   expect([...(await it.host.statuses(sha)).values()]).toMatchObject([{ state: "success" }]);
 });
 
-test("trouble before red is remembered over a restart", async () => {
+test("a problem that has not yet become a failure is kept across a restart", async () => {
   await using it = await startEstate({ files });
   const { sha } = await it.merge("Wrong", image("nowhere/web:2"), 170_000);
   await it.merge("Right", image("acme/web:3"), 0);
@@ -44,7 +44,7 @@ test("trouble before red is remembered over a restart", async () => {
   expect([...(await it.host.statuses(sha)).values()]).toMatchObject([{ state: "failure" }]);
 });
 
-test("a reverted line does not come back with an equal one elsewhere, although the line below it changes too", async () => {
+test("a reverted line is not restored by an equal line elsewhere, although the line below it changes too", async () => {
   await using it = await startEstate({ files });
   await it.merge("Ingress on", settings(true, false));
   await it.merge("Ingress off", settings(false, false));
@@ -54,7 +54,7 @@ test("a reverted line does not come back with an equal one elsewhere, although t
   expect(saidTo(it, 1)).toEqual(["↩️ Reverted by #2", "reverted"]);
 });
 
-test("a line counts where it stands, also after lines above it have come", async () => {
+test("a line is tracked by its position, also after lines are inserted above it", async () => {
   await using it = await startEstate({ files: { ...files, ...settings(false, true) } });
   await it.merge("Ingress on", settings(true, true));
   await it.merge("Metrics off", settings(true, false));
@@ -65,7 +65,7 @@ test("a line counts where it stands, also after lines above it have come", async
   expect([it.rows(1), it.rows(2)]).toEqual([["↩️ Reverted by #4"], ["↩️ Reverted by #5"]]);
 });
 
-test("equal lines in one poll are told apart", async () => {
+test("equal lines in one poll are distinguished", async () => {
   await using it = await startEstate({ files });
   await it.merge("Ingress on", settings(true, false), 0);
   await it.merge("Metrics on", settings(true, true), 0);
@@ -78,7 +78,7 @@ const tag = (stage: string, version: string) => ({
 });
 const staged = { files: { "apps/web/fleet.yaml": "{}\n", ...tag("staging", "2.0.0"), ...tag("prod", "1.0.0") }, hasStages: true };
 
-test("a stage lacks a version at an equal commit, and a tag from a diff is marked", async () => {
+test("a stage is a version behind at the same commit, and a tag from a diff is marked", async () => {
   await using it = await startEstate(staged);
   expect(it.status({ name: "house" }).text()).toContain("Cannot determine whether prod is behind staging");
   await it.merge("Promote", tag("prod", "2.0.0"));
@@ -99,7 +99,7 @@ test("the tags of two stages in one poll each count for the stage that their fil
   expect([it.rows(1), it.rows(2)]).toEqual([["prod ✅ Deployed"], ["staging ✅ Deployed"]]);
 });
 
-test("two tags in one poll are shown for neither stage if their files are named after none", async () => {
+test("two tags in one poll are shown for neither stage if their files are not named after a stage", async () => {
   const values = (name: string, version: string) => ({ [`apps/web/helm/values-${name}.yaml`]: `image:\n  tag: ${version}\n` });
   const before = { "apps/web/fleet.yaml": "{}\n", ...values("blue", "2.0.0"), ...values("green", "1.0.0") };
   await using it = await startEstate({ files: before, stages: { c1: "blue", c2: "green" } });

@@ -28,7 +28,7 @@ test.each(layouts)("%s: without access to Pods, it passes like any quick bump, b
   expect([await it.stateOn(headSha), listed(it)]).toEqual([expect.stringMatching(/^success/), ["GitRepoReady #1 #2"]]);
 });
 
-test("a push that Fleet skipped gets a status of its own if it was in trouble, so that wait does not pass", async () => {
+test("a push that Fleet skipped gets its own status if it had a problem, so that wait does not pass", async () => {
   await using it = await start({ files: several });
   const sha = await it.host.git.commit(typo, { message: "Typo" });
   await it.merge("Pay", app("pay", "pay:2"), 50_000);
@@ -36,7 +36,7 @@ test("a push that Fleet skipped gets a status of its own if it was in trouble, s
   expect(await it.stateOn(sha)).toBe("failure: Failed, then superseded by #2");
 });
 
-test("a change whose Pods had a fault is deployed if it runs after all", async () => {
+test("a change whose Pods had an error is deployed if it eventually runs", async () => {
   await using it = await start({ files: one });
   it.stage.downstream.objects = recordedObjects("secret");
   const { headSha } = await it.merge("Needs a Secret", app("web", "slow/shop:2"), 45_000);
@@ -46,7 +46,7 @@ test("a change whose Pods had a fault is deployed if it runs after all", async (
   expect(it.comment(1)).not.toContain("Secret db");
 });
 
-test("a fault of Pods is the first line, names only the app that has it, and says each name once", async () => {
+test("a Pod error is the first line, names only the affected app, and has each name once", async () => {
   await using it = await start({ files: several });
   it.stage.downstream.objects = recordedObjects("crash");
   await apply(it, { ...app("web", "nowhere/web:2"), ...app("pay", "pay:2") });

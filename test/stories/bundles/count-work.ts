@@ -25,7 +25,7 @@ export async function countWork() {
     );
   };
   return {
-    /** The calls of each function since the start, or since work was last taken. A place is `URL NAME`. */
+    /** The calls of each function since the start, or since the work was last read. A location is `URL NAME`. */
     takeCalls,
     /** The work since the start, or since the last call. */
     async take(): Promise<Work> {

@@ -32,9 +32,9 @@ export interface EstateOptions {
   readonly gitRepos?: readonly EstateGitRepo[];
   /** Reports c1 as the target staging, and c2 as prod. A bundle's staging.yaml and prod.yaml are then their Helm values. */
   readonly hasStages?: boolean;
-  /** Without `hasStages`: the clusters have the label `stage` all the same. Otherwise no label says what they are. */
+  /** Without `hasStages`: the clusters still have the label `stage`. Otherwise no label identifies their stage. */
   readonly hasLabels?: boolean;
-  /** Other names for those two targets, and further clusters with theirs. */
+  /** Other names for those two targets, and additional clusters with their targets. */
   readonly stages?: Readonly<Record<string, string>>;
   /** Adds a second repository whose apps have the same names, and run on the same clusters. */
   readonly hasNeighbour?: boolean;
@@ -43,7 +43,7 @@ export interface EstateOptions {
   readonly seed?: number;
   readonly fleetVersion?: FleetVersion;
   readonly fleetTimings?: FleetTimings;
-  /** Leaves the Notification out, so that only the simulators work. */
+  /** Omits the Notification, so that only the simulators run. */
   readonly isSilent?: boolean;
   /** More fields of the destination for statuses, and of its `commitStatus`. */
   readonly status?: { readonly unchanged?: string; readonly scope?: string };
@@ -83,7 +83,7 @@ export async function startEstate(options: EstateOptions) {
   rememberRanges(host.git);
   const stage = new VirtualStage({ clock, host, seed, workloadAccess, fleetVersion, fleetTimings });
   const [heads, trees] = [new Map<string, string>(), new Map<string, FleetTree>()];
-  /** Shows Fleet the head of main. `fetched` stands for what Fleet's Job downloads, and git does not have. */
+  /** Publishes the head of main to Fleet. `fetched` represents files that Fleet's Job downloads and that are not in git. */
   const publish = async (fetched: Files = {}) => {
     const sha = host.git.head("main")!;
     trees.set(sha, treeOf(new Map([...(await host.git.files(sha)), ...(Object.entries(fetched) as [string, string][])])));
@@ -131,7 +131,7 @@ export async function startEstate(options: EstateOptions) {
     },
     /** The statuses of a commit, as "success: Deployed to 2/2 clusters". */
     stateOn: async (sha: string) => [...(await host.statuses(sha)).values()].map((it) => `${it.state}: ${it.description}`).join(),
-    /** The states in a pull request's comment, each after its place if there can be several. */
+    /** The states in a pull request's comment, each prefixed with its location if there can be several. */
     rows: (number: number) =>
       tableRows(comment(number)).map((it) =>
         [gitRepos.length > 1 && it.gitRepo.split("/")[1], it.target, it.state].filter(Boolean).join(" "),
@@ -147,7 +147,7 @@ export async function startEstate(options: EstateOptions) {
 
 type WithGitRepos = EstateOptions & Required<Pick<EstateOptions, "gitRepos">>;
 
-/** Says where the apps below `apps` are, however the repository is divided. */
+/** Locates the apps below `apps`, regardless of how the repository is split into GitRepos. */
 function layoutOf({ fleet }: VirtualStage, { gitRepos, hasStages, stages = usualStages }: WithGitRepos) {
   const clusters = Object.keys({ ...usualStages, ...stages });
   const targetOf = (cluster: string) => (hasStages && stages[cluster]) || "";
@@ -205,7 +205,7 @@ async function install(stage: VirtualStage, repo: string, options: WithGitRepos)
 
 const valuesFile = /\/(?:staging|prod|helm\/values-[\w-]+)\.yaml$/;
 
-/** Fleet leaves files of values out of the content. A tag that ends in `.l` cannot be pulled. */
+/** Fleet excludes values files from the content. A tag that ends in `.l` cannot be pulled. */
 function treeOf(files: ReadonlyMap<string, string>): FleetTree {
   const content = new Map([...files].filter(([path]) => !valuesFile.test(path)));
   const ofFolders = Map.groupBy(

@@ -75,12 +75,12 @@ describe("a change that is merged while the GitRepo has no cluster", () => {
     expect(await mergeWithoutClusters(it, { "apps/shared/values.yaml": "size: 2\n" })).toMatch(notConfirmed);
   });
 
-  test("is not confirmed if its bundle has a name of its own", async () => {
+  test("is not confirmed if its bundle has a custom name", async () => {
     await using it = await startShop({ files: { ...apps("cart", "pay"), "apps/cart/fleet.yaml": "name: basket\n" } });
     expect(await mergeWithoutClusters(it, { "apps/cart/settings.yaml": "size: 2\n" })).toMatch(notConfirmed);
   });
 
-  test("is not credited with another app if both have names of their own", async () => {
+  test("is not credited with another app if both have custom names", async () => {
     const names = { "apps/cart/fleet.yaml": "name: basket\n", "apps/wiki/fleet.yaml": "name: handbook\n" };
     await using it = await startShop({ files: { ...apps("cart", "pay", "wiki"), ...names } });
     const deleteWiki = async () => {

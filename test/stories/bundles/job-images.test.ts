@@ -16,7 +16,7 @@ function operated(app: string, version: string, ofJob: string) {
 test.each([
   ["town-tablebase-conf", "apps"],
   ["tablebase", "apps/tablebase"],
-])("%s has the number of its Job only if the change has moved that", async (app, path) => {
+])("%s shows the version of its Job only if the change has updated that version", async (app, path) => {
   await using it = await startWorld({
     files: { ...operated(app, "16.4", "15.2"), ...bundles({ "apps/radio": "acme/radio:1", "tools/wiki": "acme/wiki:1" }) },
     gitRepos: [

@@ -1,6 +1,6 @@
 import { type Case, type Rested, caseOf } from "./judge.ts";
-// Holds each status that `scope: apps` has written against what the simulated clusters had run by then, and the last ones against
-// the comments. It imports nothing from the product.
+// Compares each status that `scope: apps` has written with what the simulated clusters had run by then, and the last statuses
+// with the comments. It imports nothing from the product.
 
 export interface WrittenStatus {
   readonly ms: number;
@@ -11,7 +11,7 @@ export interface WrittenStatus {
 }
 
 export interface Marked {
-  /** In the order in which the host took them. */
+  /** In the order in which the host accepted them. */
   readonly written: readonly WrittenStatus[];
   /** A pull request's commit on the branch, and its head. */
   readonly commitsOf: (number: number) => readonly string[];
@@ -35,7 +35,7 @@ function* untrue({ ms, state, description }: WrittenStatus, it: Case): Iterable<
   if (state !== "success" || description === "No changes") return;
   const hasRun = (app: string, runs: Case["runs"]) =>
     runs.some((run) => run.app === app && run.isHealthy && run.fromMs <= ms && run.untilMs >= it.ms);
-  // A change that was overtaken passes with what took its place.
+  // A superseded change passes if its replacement runs.
   const runs = description.startsWith("Superseded") ? it.runs : it.ownRuns;
   if (!it.apps.every((app) => hasRun(app, runs))) yield `false green: "${description}" came before its apps had run`;
 }

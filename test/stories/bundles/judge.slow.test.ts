@@ -26,7 +26,7 @@ test.each([
   [2, "✅ Deployed; later changed by #3", "none of its keys"],
   [2, "❌ Failed", "blame"],
   [2, "", "false red"],
-])("the judge objects if #%i reads %j", (number, row, finding) => {
+])("the judge reports a finding if #%i shows %j", (number, row, finding) => {
   expect(judgeBundles(rested(right))).toEqual([]);
   expect(judgeBundles(rested(right.with(number - 1, row))).join()).toContain(finding);
 });
@@ -34,11 +34,11 @@ test.each([
 test.each([
   ["✅ cart 9 is deployed to 2 clusters", "cart 9 never ran"],
   ["✅ cart and pay are deployed to 2 clusters", "names pay"],
-])("the judge objects to the first line %j", (line, finding) => {
+])("the judge rejects the first line %j", (line, finding) => {
   expect(judgeBundles({ ...rested(right), verdictOf: () => line }).join()).toContain(finding);
 });
 
-test("the judge objects to a success of a wrong tag that its Pods had shown", () => {
+test("the judge rejects a success for a wrong tag that its Pods had shown", () => {
   const values = (image: string) => new Map([["cart/main.yaml/image", image]]);
   const merge = { number: 1, ms: 0, before: values("acme/cart:1"), after: values("nowhere/cart:2") };
   const runs = [{ app: "cart", values: merge.after, isHealthy: false, fromMs: 0, untilMs: 50_000 }];
@@ -63,7 +63,7 @@ test.each<[string, string, NonNullable<Parameters<typeof playBundles>[1]>["sabot
     (it, earlier) =>
       it.state === "pending" ? { ...it, sha: earlier.find(({ state }) => state === "success")?.sha ?? it.sha } : it,
   ],
-])("the judge of statuses by app finds the sabotage: %s", async (_, finding, sabotage) => {
+])("the judge of statuses by app detects the sabotage: %s", async (_, finding, sabotage) => {
   const played = [await playBundles(2, { sabotage }), await playBundles(3, { sabotage })];
   expect(played.flatMap((it) => it.findings).join()).toContain(finding);
 });

@@ -1,7 +1,7 @@
 import { parseAllDocuments } from "yaml";
 
-// Holds what Signalman says of several bundles against parsed YAML, and against what the simulated clusters ran. It counts no lines,
-// and imports nothing from the product.
+// Compares what Signalman reports about several bundles with parsed YAML, and with what the simulated clusters ran. It counts no
+// lines, and imports nothing from the product.
 
 /** By `app/file/key/key`: the value. */
 export type Values = ReadonlyMap<string, unknown>;
@@ -28,11 +28,11 @@ export interface Merge {
   readonly after: Values;
 }
 
-/** One GitRepo at the moment at which everything has come to rest. */
+/** One GitRepo when everything has reached a steady state. */
 export interface Rested {
   readonly merges: readonly Merge[];
   readonly runs: readonly Run[];
-  /** The apps that somebody has changed by hand at some time. */
+  /** The apps that were changed manually at some time. */
   readonly modified: ReadonlySet<string>;
   /** The apps of the repository's other GitRepos, which a first line may name too. */
   readonly appsElsewhere?: readonly string[];
@@ -76,7 +76,7 @@ export function caseOf(merge: Merge, rested: Rested) {
   const own = runs.filter((it) => apps.includes(it.app) && it.untilMs >= merge.ms && isIn(it));
   const later = merges.slice(merges.indexOf(merge) + 1);
   const ranIn = (app: string) => own.some((it) => it.app === app && it.isHealthy);
-  // A merge that only takes back what its poll would have brought gives that app nothing new.
+  // A merge that only undoes a change from the same poll gives that app nothing new.
   const ofPoll = merges.filter((it) => it.number < merge.number && merge.ms - it.ms < 20_000);
   const undoesIn = (app: string) => ofPoll.some((it) => agree(keysIn(app), it.before, merge.after));
   return {
@@ -93,7 +93,7 @@ export function caseOf(merge: Merge, rested: Rested) {
     isOnlyUndoing: apps.every(undoesIn),
     isWell: apps.every((it) => !isBroken(it, head) && !modified.has(it)),
     mayHaveFailed: apps.some((app) => modified.has(app) || [merge, ...later].some((it) => isBroken(app, it.after))),
-    // Trouble counts after two minutes, or once a Pod shows its fault. The rest is for Fleet's report.
+    // A problem counts after two minutes, or once a Pod shows its error. The extra time allows for Fleet's report.
     wasInTrouble: own.some(
       (it) => !ranIn(it.app) && it.untilMs - it.fromMs > (rested.readsPods && lacksImage(it) ? 40_000 : 140_000),
     ),
@@ -121,7 +121,9 @@ function* overclaimed(it: Case): Iterable<string> {
   }
 }
 
-/** A first line that says "deployed" names only the pull request's own apps, in versions that have run well since its merge. */
+/**
+ * A first line with "deployed" names only the pull request's own apps, in versions that have run successfully since its merge.
+ */
 function* miscalled({ verdictOf, number, apps, appsElsewhere, runs, ms }: Case): Iterable<string> {
   const [, own, instead] =
     /^✅ (.*?) (?:is|are|was|were) deployed to|^↪️ .*; (\w+ .*?) (?:is|are) deployed$/.exec(verdictOf(number)) ?? [];
@@ -153,7 +155,7 @@ function* denied(it: Case): Iterable<string> {
   if (isWell && /⏳|Cannot|Image pull|Failed|[fF]ailing|Blocked|still deploying/.test(row))
     yield "silence: its bundles are at rest";
   const touches = (other: Merge) => keysOf(other).some((key) => keys.includes(key));
-  // A change that takes back one of the same poll changes no cluster.
+  // A change that undoes another one in the same poll changes no cluster.
   if (later.some(touches) || it.merges.some((other) => other.number < it.number && it.ms - other.ms < 20_000 && touches(other)))
     return;
   if (isWell && !row.startsWith("✅ Deployed")) yield "false red: it runs, and nobody has touched its keys";

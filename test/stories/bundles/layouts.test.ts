@@ -8,7 +8,7 @@ import { bundles, startEstate, withoutBundle } from "./estate.ts";
 
 const table = (answer: CommandOutput) => columnsOf(answer, "APP", "STAGE", "VERSION", "STATE", "TITLE");
 
-test("one GitRepo: each folder is an app with its own version, last change and past", async () => {
+test("one GitRepo: each folder is an app with its own version, last change and history", async () => {
   const files = bundles({ "apps/wiki": "acme/wiki:1", "apps/media/radio": "acme/tuner:1", deploy: "acme/book:1" });
   await using it = await startEstate({
     files,
@@ -92,7 +92,7 @@ test("a folder for each cluster: bundles join, also with a GitRepo that has only
   expect(columnsOf(it.status({ cluster: "c1" }), "APP")).toEqual(["gateway", "login"]);
 });
 
-test("a GitRepo's only bundle keeps its past when others come, and a removed one says so", async () => {
+test("a GitRepo's only bundle keeps its history when others are added, and a removed one is shown as removed", async () => {
   await using it = await startEstate({ files: bundles({ "apps/wiki": "acme/wiki:1" }) });
   await it.merge("Two", bundles({ "apps/wiki": "acme/wiki:2" }));
   await it.merge("More", bundles({ "apps/mail": "acme/mail:1", "apps/logs": "acme/logs:1" }));
@@ -107,7 +107,7 @@ test("a GitRepo's only bundle keeps its past when others come, and a removed one
 });
 
 test.each([{}, { "apps/other": "acme/other:1" }])(
-  "other content under the same commit is a new entry, beside %j",
+  "different content under the same commit is a new entry, next to %j",
   async (others) => {
     await using it = await startEstate({
       files: bundles({ "apps/cache": "acme/cache:1.0", ...others }),
@@ -124,7 +124,7 @@ test.each([{}, { "apps/other": "acme/other:1" }])(
   },
 );
 
-test("a rollback takes back only the bundles that it changes", async () => {
+test("a rollback applies only to the bundles that it changes", async () => {
   await using it = await startEstate({ files: bundles({ "apps/wiki": "acme/wiki:1", "apps/mail": "acme/mail:1" }) });
   const { sha } = await it.merge("Wiki", bundles({ "apps/wiki": "acme/wiki:2" }));
   await it.merge("Mail", bundles({ "apps/mail": "acme/mail:2" }));
@@ -137,7 +137,7 @@ test("a rollback takes back only the bundles that it changes", async () => {
   expect(columnsOf(it.status(), "APP", "VERSION")).toEqual(["mail | mail:1", "wiki | wiki:2"]);
 });
 
-test("the board folds a bundle of configuration until it gets a workload", async () => {
+test("the board collapses a configuration-only bundle until it gets a workload", async () => {
   const settings = { "apps/rules/fleet.yaml": "# Empty\n", "apps/rules/a.yaml": "apiVersion: v1\nkind: ConfigMap\n" };
   await using it = await startEstate({ files: { ...bundles({ "apps/wiki": "acme/wiki" }), ...settings } });
   const folded = () => {

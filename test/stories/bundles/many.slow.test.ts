@@ -6,7 +6,7 @@ import { app, one, typo } from "./pod-estate.ts";
 import { everyCluster } from "../../support/workloads/downstream.ts";
 import { isNight } from "../../night.ts";
 
-test("1,500 bundles are stored whole, and a change of the last one is told after a restart", async () => {
+test("1,500 bundles are stored completely, and a change of the last one is reported after a restart", async () => {
   const names = [...Array.from({ length: 1_499 }, (_, index) => `app${hash("sha1", String(index)).slice(0, 10)}`), "wiki"];
   const files = bundles(Object.fromEntries(names.map((it, index) => [`apps/${it}`, `acme/${it}:1.${index}`])));
   await using it = await startEstate({ files, gitRepos: [{ name: "house", paths: ["apps"], cluster: "c1" }] });
@@ -19,7 +19,7 @@ test("1,500 bundles are stored whole, and a change of the last one is told after
   expect(Math.max(...streams.map((text) => text.length))).toBeLessThan(131_072);
 });
 
-test("the Pods of 10 clusters and of many cost the same requests, also if they refuse", async () => {
+test("reading Pods costs the same requests for 10 clusters as for many, even if the clusters deny access", async () => {
   const play = async (count: number) => {
     await using it = await startEstate({ files: one, workloadAccess: everyCluster });
     const { fleet, downstream } = it.stage;

@@ -8,7 +8,7 @@ const placesOf = (it: Estate, pullRequest: number) => columnsOf(it.status({ pull
 const chatOf = (it: Estate) => it.stage.webhooks.map((body) => (JSON.parse(body) as { text: string }).text);
 const refused = (app: string) => ({ [`apps/${app}/odd.yaml`]: "kind: Nothing\n" });
 
-test("a sick neighbour is a remark, while the commit's status stays red", async () => {
+test("an unhealthy neighbour is only a note, while the commit's status stays red", async () => {
   await using it = await startEstate({ files });
   it.stage.fleet.setWhole({ gitRepo: "house", path: "apps/disks", cluster: "c1" }, false);
   await it.stage.pass(failsMs);
@@ -50,7 +50,7 @@ test("of two pull requests in one push, only the one whose bundle fails is blame
   expect(chatOf(it).at(-1)).toMatch(/^GitRepoReady #1 #3 /);
 });
 
-test("a pull request does not wait for a neighbour that has no outcome yet, and each reads its own error", async () => {
+test("a pull request does not wait for a neighbour that has no outcome yet, and each shows its own error", async () => {
   await using it = await startEstate({ files });
   await it.merge("Wrong tag", bundles({ "apps/cart": "nowhere/cart:2" }), 40_000);
   await it.merge("Disks", bundles({ "apps/disks": "acme/disks:2" }));
@@ -65,17 +65,20 @@ test("a pull request does not wait for a neighbour that has no outcome yet, and 
   ]);
 });
 
-test.each(["apps/cart", "apps"])("comment, chat and history blame a crash alike, with the paths %s", async (path) => {
-  await using it = await startEstate({ files, gitRepos: [{ name: "house", paths: [path] }] });
-  await it.merge("Cart", bundles({ "apps/cart": "acme/cart:2" }));
-  it.stage.fleet.setHealthy({ gitRepo: "house", path: "apps/cart", cluster: "c1" }, false);
-  await it.stage.pass(120_000);
-  await it.merge("Pay", bundles({ "apps/pay": "acme/pay:2" }), failsMs);
-  expect([it.rows(1), chatOf(it).at(-1)]).toEqual([["❌ Failed"], "GitRepoFailed #1 @author1"]);
-  expect(columnsOf(it.history({ name: "cart" }), "OUTCOME", "TITLE")[0]).toBe("degraded | Cart");
-});
+test.each(["apps/cart", "apps"])(
+  "comment, chat and history assign the same blame for a crash, with the paths %s",
+  async (path) => {
+    await using it = await startEstate({ files, gitRepos: [{ name: "house", paths: [path] }] });
+    await it.merge("Cart", bundles({ "apps/cart": "acme/cart:2" }));
+    it.stage.fleet.setHealthy({ gitRepo: "house", path: "apps/cart", cluster: "c1" }, false);
+    await it.stage.pass(120_000);
+    await it.merge("Pay", bundles({ "apps/pay": "acme/pay:2" }), failsMs);
+    expect([it.rows(1), chatOf(it).at(-1)]).toEqual([["❌ Failed"], "GitRepoFailed #1 @author1"]);
+    expect(columnsOf(it.history({ name: "cart" }), "OUTCOME", "TITLE")[0]).toBe("degraded | Cart");
+  },
+);
 
-test("a Job that fails concerns every bundle", async () => {
+test("a Job that fails affects every bundle", async () => {
   await using it = await startEstate({ files });
   await it.merge("Break", { "apps/cart/fleet.yaml": "a: [\n" }, failsMs);
   expect([it.rows(1), placesOf(it, 1)]).toEqual([["❌ Failed"], ["house | failed"]]);
@@ -85,7 +88,7 @@ test("a Job that fails concerns every bundle", async () => {
   expect(columnsOf(it.status(), "STATE")).toEqual(["deployed", "deployed", "deployed"]);
 });
 
-test("in a GitRepo of the whole repository, a shared file may count for a bundle, and a page does not", async () => {
+test("in a GitRepo of the whole repository, a shared file may count for a bundle, but documentation does not", async () => {
   await using it = await startEstate({ files, gitRepos: [{ name: "house" }] });
   await it.merge("Page", { "README.md": "# House\n" }, 0);
   await it.merge("Values", { "values/all.yaml": "a: 1\n" }, 0);
@@ -104,7 +107,7 @@ test("paths with a wildcard count as if their folders were listed", async () => 
   expect([1, 2].map(it.rows)).toEqual([["prod ✅ Deployed"], ["staging ✅ Deployed"]]);
 });
 
-test("bundles get their pull requests when the git host names them late", async () => {
+test("bundles get their pull requests when the git host returns them late", async () => {
   await using it = await startEstate({ files });
   const { front } = it.stage;
   it.stage.front = async (request, pass) =>

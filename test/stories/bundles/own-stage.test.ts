@@ -10,7 +10,7 @@ const files = {
 };
 const breakWiki = bundles({ "apps/wiki": "nowhere/wiki:2" });
 
-test.each([false, true])("the revert of staging's values is about staging alone; wiki is sick: %s", async (isSick) => {
+test.each([false, true])("the revert of staging's values affects only staging; wiki is unhealthy: %s", async (isSick) => {
   await using it = await startEstate({ files, hasStages: true });
   if (isSick) await it.merge("Wiki", breakWiki, 900_000);
   const { number } = await it.merge("Try", values("staging", "b"));
@@ -33,7 +33,7 @@ test.each(["revert", "rollback"])("with `unchanged: report`, prod keeps its row 
   ]);
 });
 
-test("a change of prod's values is not staging's last change while another app is under way", async () => {
+test("a change of prod's values is not staging's last change while another app is deploying", async () => {
   await using it = await startEstate({ files, hasStages: true });
   await it.merge("Wiki", breakWiki);
   await it.merge("Promote", values("prod", "b"));

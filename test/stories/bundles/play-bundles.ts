@@ -15,11 +15,14 @@ import { statesOf, verdictOf } from "../../../simulator/world/comment-table.ts";
 const apps = ["cart", "canary-checker", "wiki"];
 const features = ["ingress", "metrics", "cache"];
 
-/** After a merge: within a poll, the settle time, a slow start, the first warning, and until all is at rest. */
+/**
+ * The pauses after a merge: shorter than a poll, the settle time, a slow start or the time to the first warning, or long enough
+ * to reach a steady state.
+ */
 const pausesMs = [0, 0, 3_000, 20_000, 50_000, 200_000, 1_800_000, 1_800_000];
 const restMs = 1_800_000;
 
-/** By `app key`. The keys `enabled` and `limit` stand below each feature, so a file has the same lines several times. */
+/** By `app key`. Each feature has the keys `enabled` and `limit`, so a file has the same lines several times. */
 type Settings = Readonly<Record<string, string | number | boolean | undefined>>;
 
 function filesOf(settings: Settings): Readonly<Record<string, string>> {
@@ -28,7 +31,7 @@ function filesOf(settings: Settings): Readonly<Record<string, string>> {
     const data = Object.fromEntries(
       features.map((it) => [it, { enabled: of(`${it}.enabled`) ?? false, limit: of(`${it}.limit`), name: it }]),
     );
-    // The sidecar of cart moves with the limit of its cache, so that some changes move only a part.
+    // The version of cart's sidecar changes with the limit of its cache, so that some changes update only one component.
     const sidecars = app === "cart" ? [`acme/redis:7.${of("cache.limit") ?? 0}`] : [];
     const own = filesOfApp(app, String(of("image") ?? `acme/${app}:0`), ...sidecars);
     return Object.entries({ ...own, [`apps/${app}/settings.yaml`]: stringify({ kind: of("kind") ?? "ConfigMap", data }) });
@@ -58,7 +61,7 @@ interface Playing {
   readonly sabotage?: ((status: WrittenStatus, earlier: readonly WrittenStatus[]) => WrittenStatus) | undefined;
 }
 
-/** Notes the statuses that the host takes. One write in eight does not arrive, or loses its answer. */
+/** Records the statuses that the host accepts. One write in eight does not arrive, or loses its response. */
 function watchStatuses({ stage, now }: Estate, dice: Dice, sabotage: Playing["sabotage"]): readonly WrittenStatus[] {
   const written: WrittenStatus[] = [];
   stage.front = async ({ url, body }, pass) => {
@@ -75,7 +78,10 @@ function watchStatuses({ stage, now }: Estate, dice: Dice, sabotage: Playing["sa
   return written;
 }
 
-/** Plays a random story of three bundles, and judges each GitRepo at each rest. With an even seed, Pods are read. Returns the story and its first findings. */
+/**
+ * Runs a random story of three bundles, and checks each GitRepo at each steady state. With an even seed, Pods are read. Returns
+ * the story and its first findings.
+ */
 export async function playBundles(
   seed: number,
   { byApp = seed % 4 > 1, sabotage, fleet: given }: Playing = {},
@@ -138,7 +144,7 @@ interface Played {
   readonly written: readonly WrittenStatus[] | undefined;
 }
 
-/** Judges each GitRepo as if the repository had only its apps. Then the law of agreement reads them all together. */
+/** Checks each GitRepo as if the repository had only its apps. Then the agreement check reads them all together. */
 async function judge(estate: Estate, { parts, merges, commits, readsPods, written }: Played): Promise<readonly string[]> {
   const ofParts = parts.map(async (part) => {
     const own = (values: Values) => new Map([...values].filter(([key]) => part.apps.includes(key.split("/")[0]!)));
@@ -157,7 +163,7 @@ async function judge(estate: Estate, { parts, merges, commits, readsPods, writte
   return [...(await Promise.all(ofParts)).flat(), ...disagreements(await gather(estate))];
 }
 
-/** Lets time pass, and notes each second what all clusters of a GitRepo run. */
+/** Advances the time, and records each second what all clusters of a GitRepo run. */
 async function watch(
   { stage, now, liveOn }: Estate,
   { trees, parts, pauseMs }: { trees: Map<string, Values>; parts: readonly Followed[]; pauseMs: number },

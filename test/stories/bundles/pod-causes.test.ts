@@ -16,7 +16,7 @@ test.each(layouts)("%s: a wrong tag is named everywhere within 30 s, and again w
   for (const text of [...places(), it.chat().at(-1)!.cause]) expect(seen(text)).toContain(cause);
 });
 
-test("a restart neither takes the cause back nor says it again", async () => {
+test("a restart neither withdraws the cause nor reports it again", async () => {
   await using it = await start({ files: one });
   await it.merge("Typo", typo, 200_000);
   const [writes, events] = [it.writes.length, it.events().length];
@@ -24,7 +24,7 @@ test("a restart neither takes the cause back nor says it again", async () => {
   expect([it.writes.slice(writes), it.events().slice(events)]).toEqual([[], []]);
 });
 
-test.each(layouts)("%s: another cause replaces the first, and a webhook is not alarmed twice", async (_, files) => {
+test.each(layouts)("%s: another cause replaces the first, and a webhook is not notified twice", async (_, files) => {
   await using it = await start({ files });
   it.stage.downstream.objects = recordedObjects("secret");
   await it.merge("Change", app("web", "nowhere/shop:2"));
@@ -35,7 +35,7 @@ test.each(layouts)("%s: another cause replaces the first, and a webhook is not a
   expect(it.events().filter(({ type }) => type === "GitRepoWaiting")).toHaveLength(1);
 });
 
-test("a second wrong tag is never told the cause of the first", async () => {
+test("a second wrong tag never shows the cause of the first", async () => {
   await using it = await start({ files: one });
   await it.merge("Typo", typo);
   const count = it.writes.length;
@@ -44,7 +44,7 @@ test("a second wrong tag is never told the cause of the first", async () => {
   expect(JSON.stringify(it.writes.slice(count))).not.toContain("2.4.l cannot");
 });
 
-test("a neighbour that starts slowly does not hide the cause, and is not told of it", async () => {
+test("a neighbour that starts slowly does not hide the cause, and its own report omits the cause", async () => {
   await using it = await start({ files: several });
   await it.merge("Slow", app("pay", "slow/pay:2"), 0);
   await apply(it, typo);
@@ -52,7 +52,7 @@ test("a neighbour that starts slowly does not hide the cause, and is not told of
   expect([it.comment(1), seen(it.comment(2))]).toEqual(["", expect.stringContaining(cause)]);
 });
 
-test("a commit that follows within seconds does not keep the cause from its author", async () => {
+test("a commit that follows within seconds does not hide the cause from its author", async () => {
   await using it = await start({ files: several });
   await apply(it, typo);
   await it.merge("Next", app("pay", "pay:2"), 45_000);
@@ -60,7 +60,7 @@ test("a commit that follows within seconds does not keep the cause from its auth
   expect(it.comment(2)).not.toContain("pulled");
 });
 
-test("a Pod that runs and is not ready is named with the slow rollout, and alarms no webhook", async () => {
+test("a Pod that runs and is not ready is named with the slow rollout, and notifies no webhook", async () => {
   await using it = await start({ files: one });
   it.stage.downstream.objects = recordedObjects("probe");
   await it.merge("Change", app("web", "nowhere/shop:2"), 110_000);
@@ -80,7 +80,7 @@ test("an ordinary slow start sends nothing more", async () => {
   expect(await play(everyCluster)).toEqual(await play());
 });
 
-test("verdicts, their times and their order are the same with it, without it, and while clusters hang or refuse", async () => {
+test("verdicts, times and order are the same with and without Pod access, and if clusters hang or deny it", async () => {
   const play = async (workloadAccess?: WorkloadAccess, trouble: Partial<Downstream> = {}) => {
     await using it = await start({ files: several, workloadAccess });
     Object.assign(it.stage.downstream, trouble);
@@ -102,7 +102,7 @@ test("verdicts, their times and their order are the same with it, without it, an
     expect(await play(everyCluster, trouble)).toEqual(without);
 });
 
-test.each(["c1", "c2"])("if %s refuses, the other cluster is read, and named", async (name) => {
+test.each(["c1", "c2"])("if %s denies access, the other cluster is read, and named", async (name) => {
   await using it = await start({ files: one });
   it.stage.downstream.refusing = [name];
   await apply(it, typo);
@@ -110,7 +110,7 @@ test.each(["c1", "c2"])("if %s refuses, the other cluster is read, and named", a
   expect(it.description()).toContain(`not found (seen on ${name === "c1" ? "c2" : "c1"})`);
 });
 
-test("each stage reads a cluster of its own, and the comment says a shared cause once", async () => {
+test("each stage reads its own cluster, and the comment shows a shared cause once", async () => {
   await using it = await start({ files: one, hasStages: true });
   await it.merge("Typo", typo);
   expect(it.comment(1).match(/cannot be pulled.*/g)).toEqual(["cannot be pulled: not found (seen on c1, also on c2)"]);
@@ -136,7 +136,7 @@ test.each(layouts)("%s: with Rancher's address alone, a failure links to its wor
   expect(it.comment(1) + it.comment(2)).not.toContain(url);
 });
 
-test("beside an app that has long been broken, an author reads their own cause, and a healthy change hears of none", async () => {
+test("next to an app that has long been broken, an author sees their own cause, and a healthy change shows none", async () => {
   await using it = await start({ files: several });
   await it.merge("Old typo", app("pay", "pay:2.l"), failsMs);
   await it.merge("Slow", app("web", "slow/shop:2"), 200_000);
@@ -146,7 +146,7 @@ test("beside an app that has long been broken, an author reads their own cause, 
   for (const text of [it.comment(3), it.description()!, it.board()]) expect(seen(text)).toContain(cause);
 });
 
-test("two wrong tags, one after the other, are each told to their own author", async () => {
+test("two consecutive wrong tags are each reported to their own author", async () => {
   await using it = await start({ files: several });
   await it.merge("Typo", app("pay", "pay:2.l"), 15_000);
   await it.merge("Typo", typo, 400_000);
@@ -156,7 +156,7 @@ test("two wrong tags, one after the other, are each told to their own author", a
   ]);
 });
 
-test("a cause ends when the cluster that showed it is ready", async () => {
+test("a cause is cleared when the cluster that showed it is ready", async () => {
   await using it = await start({ files: one });
   it.stage.downstream.refusing = ["c2"];
   await it.merge("Typo", typo);
@@ -166,7 +166,7 @@ test("a cause ends when the cluster that showed it is ready", async () => {
   expect(it.description()).toMatch(/^1\/2 clusters ready.*Pods are not ready$/);
 });
 
-test("a Pod that goes on crashing costs no further write", async () => {
+test("a Pod that keeps crashing causes no further write", async () => {
   await using it = await start({ files: one });
   it.stage.downstream.objects = recordedObjects("crash");
   await it.merge("Change", app("web", "nowhere/shop:2"), failsMs);

@@ -18,7 +18,7 @@ export const cause = "image shop:2.4.l cannot be pulled: not found (seen on c1)"
 export const failsMs = 1_500_000;
 export const plain = (text: string) => text.replaceAll(/[\\\u200b\u2060]/g, "");
 
-/** An estate with a webhook for all events of a rollout, which notes each write to the git host. */
+/** An estate that has a webhook for all events of a rollout, and records each write to the git host. */
 export async function start(options: EstateOptions) {
   const it = await startEstate({ workloadAccess: everyCluster, ...options });
   const events = ["GitRepoDeploying", "GitRepoWaiting", "GitRepoReady", "GitRepoFailed", "GitRepoDegraded"];

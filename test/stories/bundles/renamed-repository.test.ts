@@ -32,7 +32,7 @@ const verdicts = (it: Estate) =>
     .flatMap(({ body }) => verdictOf(body) || [])
     .sort();
 
-test("a success under a repository's former name does not overwrite a failure under its new name", async () => {
+test("a success under a repository's previous name does not overwrite a failure under its new name", async () => {
   await using it = await start();
   rename(it);
   await useNewName(it, "pay");
@@ -43,7 +43,7 @@ test("a success under a repository's former name does not overwrite a failure un
   expect(statuses.sort()).toEqual(["fleet/fleet-default/cart success", "fleet/fleet-default/pay failure"]);
 });
 
-test("a GitRepo that changes to the new name does not overwrite the failure of one that stays", async () => {
+test("a GitRepo that changes to the new name does not overwrite the failure of one that keeps the old name", async () => {
   await using it = await start();
   await it.merge("Raise both", both, failsMs);
   rename(it);

@@ -4,7 +4,7 @@ import { deploysMs, startWorld } from "../stages/world.ts";
 
 const [broken, fixed] = [{ "apps/web/nothing.yaml": "kind: Nothing\n" }, { "apps/web/nothing.yaml": null }];
 
-/** #2 breaks web, and #3 takes that back. */
+/** #2 breaks web, and #3 undoes that. */
 async function breakAndFix(names: readonly string[]) {
   const it = await startWorld({ files: apps(...names) });
   await it.merge("Start", { "apps/web/settings.yaml": "size: 1\n" }, deploysMs);

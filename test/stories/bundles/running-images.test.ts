@@ -28,7 +28,7 @@ test.each([
   expect(it.stage.webhooks.join()).toMatch(/shop 1\.0\.0 → 1\.2\.0\)? is deployed to staging/);
 });
 
-test("neither a restart nor a commit that changes nothing reads again, or loses the version", async () => {
+test("neither a restart nor a commit that changes nothing causes another read, or loses the version", async () => {
   await using it = await startEstate({ files: { ...chart(), ...neighbour }, hasStages: true, workloadAccess });
   const before = [it.stage.downstream.requested.length, columnsOf(it.status(), "VERSION")];
   await it.stage.restart();
@@ -44,7 +44,7 @@ test("the clusters of one target have their own versions, and a promotion among 
   expect(it.comment(2)).toContain("Image: shop `1.0.0` → `1.1.0`");
 });
 
-test("while clusters refuse, the former image is not said to run, and the new one follows when they answer", async () => {
+test("while clusters deny access, the previous image is not shown as running; the new one is once they respond", async () => {
   await using it = await startEstate({ files: { ...chart(), ...neighbour }, workloadAccess });
   it.stage.downstream.refusing = ["c1", "c2"];
   await it.merge("Both", { ...tag("staging", "1.1.0"), ...tag("prod", "1.1.0") });

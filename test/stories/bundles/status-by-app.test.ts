@@ -20,7 +20,7 @@ const sickness = {
   "still rolling out": (it: Estate) => it.merge("Wrong tag", app("wiki", "nowhere/wiki:2"), 40_000),
 };
 
-describe.each(Object.entries(sickness))("beside an app that is %s", (_, sicken) => {
+describe.each(Object.entries(sickness))("next to an app that is %s", (_, sicken) => {
   test("a good change has a success on its commit and its head, as soon as its comment", async () => {
     await using it = await byApp();
     await sicken(it);
@@ -63,7 +63,7 @@ describe.each(Object.entries(sickness))("beside an app that is %s", (_, sicken) 
 });
 
 test.each(["failed", "Modified"] as const)(
-  "a change of an app that is %s, and stays so, is told that this is older",
+  "a change of an app that is %s, and stays so, shows the failure as pre-existing",
   async (how) => {
     await using it = await byApp();
     await sickness[how](it);
@@ -77,7 +77,7 @@ test.each(["failed", "Modified"] as const)(
   },
 );
 
-test("pushes that come in one poll each get their own outcome, and none is without a status beside a later outcome", async () => {
+test("pushes in one poll each get their own outcome, and each has a status before a later one gets its outcome", async () => {
   await using it = await byApp();
   const shas = [
     await push(it, app("pay", "pay:2.l")),
@@ -118,7 +118,7 @@ test("a change of staging's values is no change for prod", async () => {
   ]);
 });
 
-test("an app that falls ill later leaves the statuses of other apps' commits alone", async () => {
+test("an app that becomes unhealthy later does not change the statuses of other apps' commits", async () => {
   await using it = await byApp();
   const { sha } = await it.merge("Cart", app("cart", "cart:2"));
   await sickness.Modified(it);
@@ -147,7 +147,7 @@ test("a commit costs no more requests than with the whole GitRepo's status", asy
   expect(await requests("apps")).toBeLessThanOrEqual(await requests("gitRepo"));
 });
 
-test("a rollback beside a sick app turns the commit that it takes away red", async () => {
+test("a rollback next to an unhealthy app turns the rolled-back commit red", async () => {
   await using it = await byApp();
   await sickness.Modified(it);
   const kept = await it.merge("Pay", app("pay", "pay:2"));
@@ -158,7 +158,7 @@ test("a rollback beside a sick app turns the commit that it takes away red", asy
   expect(await it.stateOn(kept.sha)).toBe("success: pay 2 deployed to 2/2 clusters");
 });
 
-test("a pinned release stands for all the commits that came with it", async () => {
+test("a pinned release covers all the commits that came with it", async () => {
   await using it = await byApp();
   await push(it, app("pay", "pay:2.l"));
   await push(it, readme);

@@ -4,7 +4,7 @@ import { app, layouts, several, start, typo } from "./pod-estate.ts";
 const unreadable = { "apps/web/fleet.yaml": "targets: [\n" };
 const readable = { "apps/web/fleet.yaml": "{}\n" };
 
-test.each(layouts)("%s: a change that still starts when the next Job fails is deployed", async (_, files) => {
+test.each(layouts)("%s: a change that is still starting when the next Job fails is deployed", async (_, files) => {
   await using it = await start({ files });
   const { sha, headSha } = await it.merge("Slow", app("web", "slow/shop:2"), 35_000);
   await it.merge("Unreadable", unreadable, 300_000);
@@ -25,7 +25,7 @@ test.each(layouts)("%s: an earlier change keeps its own cause, and gets its own 
   expect([it.rows(1), await it.stateOn(sha)]).toEqual([["❌ Failed"], expect.stringContaining("cannot be pulled")]);
 });
 
-test("chat names the app whose files Fleet cannot read, and not one that was on its way", async () => {
+test("chat names the app whose files Fleet cannot read, and not one that was deploying", async () => {
   await using it = await start({ files: several });
   await it.merge("Typo", app("pay", "pay:2.l"));
   await it.merge("Unreadable", unreadable);

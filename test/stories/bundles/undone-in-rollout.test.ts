@@ -13,7 +13,7 @@ const start = () =>
     ],
   });
 
-test("a change that is reverted behind a failed Job does not turn green with the repair", async () => {
+test("a change that is reverted while a failed Job blocks it does not turn green with the fix", async () => {
   await using it = await start();
   await it.merge("Break", { "apps/pay/fleet.yaml": "[\n" }, deploysMs);
   const { sha, headSha } = await it.merge("Try", bundles({ "apps/cart": "acme/cart:2" }), deploysMs);
@@ -34,7 +34,7 @@ test("a pinned release of several apps is green, although it has a change and it
   expect(await it.stateOn(sha)).toMatch(/^success: cart/);
 });
 
-test("a release that has failed stays red when the next one reverts its fault", async () => {
+test("a release that has failed stays red when the next one reverts its broken change", async () => {
   await using it = await start();
   it.stage.fleet.setRevision("house", it.first);
   await it.pass(deploysMs);

@@ -23,7 +23,7 @@ async function workAmong(apps: number) {
   return { merge, pin: await pinTo(sha) };
 }
 
-test("each verdict reads all apps, so a commit among ten times as many must not need more of them", async () => {
+test("each verdict reads all apps, so a commit must not need more verdicts with ten times as many apps", async () => {
   const [few, many] = [await workAmong(15), await workAmong(150)];
   expect(many.merge.judged).toBeLessThanOrEqual(few.merge.judged + 3);
   expect(many).toMatchInlineSnapshot(`
@@ -70,7 +70,7 @@ test("the work for a message, when one merge changes 20 GitRepos that report to 
   `);
 });
 
-test("an app's trouble among many is judged within a second of Fleet's report", async () => {
+test("a problem in one of many apps is evaluated within a second of Fleet's report", async () => {
   await using it = await startEstate({ files: manyApps(60) });
   const { memories, inventory } = it.stage.state;
   const [[uid, memory]] = [...memories] as [[string, NonNullable<ReturnType<typeof memories.get>>]];

@@ -91,7 +91,7 @@ function findDueTime(history: History, outage: Outage, receiver: string): number
   const changesMs = [...history.states.map((it) => it.fromMs), ...history.startsMs];
   const firstMs = outage.fromMs + latest[outage.kind];
   const candidates = [firstMs, ...changesMs.flatMap((ms) => [ms + quietMs, ms + afterRepair, ms + afterPagerOutage])];
-  // A new or resumed pager does not judge an app on a silent cluster. The cluster's own page stands for it.
+  // A new or resumed pager does not evaluate an app on an offline cluster. The cluster's own page covers the app.
   const selectVisible = (ms: number) =>
     outage.kind === "cluster" || listStates(history, outage.fromMs, ms).every((it) => mustReport(it, outage, receiver))
       ? outage
@@ -157,7 +157,10 @@ function findEarlyResolve(history: History, alert: Alert, alerts: readonly Alert
   ];
 }
 
-/** Looks at the end of each state: if all has been healthy and the receiver has worked for a while, the alert must be resolved. */
+/**
+ * Checks the end of each state: if everything has been healthy and the receiver has worked for a while, the alert must be
+ * resolved.
+ */
 function findOpenAlert(history: History, alert: Alert): readonly string[] {
   const isOverdue = (ms: number) =>
     alert.openedMs < ms &&
@@ -171,7 +174,7 @@ function findOpenAlert(history: History, alert: Alert): readonly string[] {
   return [`open alert: ${describeAlert(alert)} is still open at ${formatTime(ms)}, when all is healthy`];
 }
 
-/** True if the alert's Secret is used with another URL and has a new value. That key must not be sent to the former URL. */
+/** True if the alert's Secret is used with another URL and has a new value. That key must not be sent to the previous URL. */
 function hasLostKey(history: History, { receiver, openedMs, outages }: Alert, ms: number): boolean {
   const service = receiver.split("/")[1]!;
   const states = listStates(history, openedMs, ms);
@@ -186,7 +189,7 @@ function wasSilent({ outages }: History, clusters: readonly string[], { fromMs, 
   return outages.some((it) => it.kind === "cluster" && clusters.includes(it.name) && it.fromMs <= toMs && it.toMs > fromMs);
 }
 
-/** A known fault is recognised by this remark. */
+/** A known fault is recognised by this note. */
 function noteSilence(history: History, outages: readonly Outage[], span: Span): string {
   return outages.every((it) => it.kind === "app" && wasSilent(history, it.clusters, span)) ? "; its cluster was silent" : "";
 }

@@ -4,7 +4,7 @@ export type Env = "prod" | "edge" | "dev";
 export type Team = "a" | "b";
 export type Service = "platform" | "shop" | "payments";
 
-/** The pager has two regions, and a third whose URL is read from a Secret. `mistyped` answers 404 to everything. */
+/** The pager has two regions, and a third whose URL is read from a Secret. `mistyped` responds with 404 to everything. */
 export type Address = "us" | "eu" | "secret" | "mistyped";
 
 export interface Webhook {
@@ -28,7 +28,7 @@ export interface Spec {
   readonly team?: Team;
   readonly isProductionOnly?: boolean;
   readonly targets?: readonly Target[];
-  /** Where `suspend: true` is written. */
+  /** Where `suspend: true` is set. */
   readonly suspend?: "spec" | "destination";
   readonly typo?: "when" | "preset";
 }
@@ -59,7 +59,7 @@ export interface Route {
   readonly isRequired: boolean;
 }
 
-/** What pages: an app on some clusters, or a silent cluster. */
+/** What pages: an app on some clusters, or an offline cluster. */
 export interface Subject {
   readonly kind: "app" | "cluster";
   readonly name: string;

@@ -8,7 +8,7 @@ const envs: readonly Env[] = ["prod", "edge", "dev"];
 const overrideNames = ["pager-one", "pager-two"];
 const stepCount = 18;
 
-/** Draws a fleet, a default, and steps that mix outages with edits. */
+/** Generates a random fleet, a default, and steps that mix outages with edits. */
 export function drawStory(seed: number): Story {
   const dice = new Dice(seed).fork("edits");
   const clusters = ["c1", "c2", "c3"];
@@ -32,7 +32,7 @@ export function drawStory(seed: number): Story {
 }
 
 /**
- * A ClusterNotification and its overrides have their Secrets in different namespaces. Signalman takes two Secrets for two
+ * A ClusterNotification and its overrides have their Secrets in different namespaces. Signalman treats two Secrets as two
  * receivers, so the default must not use the service of an override.
  */
 function separateServices(story: Story): Story {

@@ -19,13 +19,13 @@ export interface State {
   readonly accepts: (receiver: string) => boolean;
   /** The value of each Secret. A service's Secret has the service's name. */
   readonly secrets: ReadonlyMap<string, string>;
-  /** True while the pager answers 503. */
+  /** True while the pager responds with 503. */
   readonly isPagerDown: boolean;
   /** True if anything is suspended or muted, or the default is deleted. */
   readonly isSuspended: boolean;
 }
 
-/** All that the checker knows: what was down, what was configured, and what the pager accepted. */
+/** The checker's entire input: what was down, what was configured, and what the pager accepted. */
 export interface History {
   readonly outages: readonly Outage[];
   readonly states: readonly State[];

@@ -11,7 +11,7 @@ import { countWork } from "../bundles/count-work.ts";
 const [few, many] = [40, 400];
 const when = 'stage == "prod" || target.name == "prod"';
 
-/** The functions that resolve, check or judge one Notification or one GitRepo. */
+/** The functions that resolve, check or evaluate one Notification or one GitRepo. */
 const costly = [
   "decideGitRepo",
   "resolveForGitRepo",

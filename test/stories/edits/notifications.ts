@@ -32,7 +32,7 @@ export class Notifications {
     const written = this.#written.get(name);
     if (written === undefined) return;
     const spec: Spec = Object.fromEntries(Object.entries({ ...written, ...change }).filter(([, value]) => value !== null));
-    // The model does not say what an override that was never valid suspends.
+    // The model does not define what an override that was never valid suspends.
     if (spec.typo === undefined || spec.suspend === undefined || this.#lastValid.has(name)) this.apply(name, spec);
   }
 

@@ -7,12 +7,12 @@ import { EditedWorld } from "./world.ts";
 
 type Options = Pick<Playing<EditedWorld>, "sabotage">;
 
-/** Plays a random story in which the configuration is edited while alerts are open. */
+/** Runs a random story in which the configuration is edited while alerts are open. */
 export function playEdits(seed: number, options: Options = {}) {
   return playStory(drawStory(seed), options);
 }
 
-/** Plays the steps, repairs everything, and checks what the pager got. */
+/** Runs the steps, repairs everything, and checks what the pager got. */
 export async function playStory(story: Story, { sabotage }: Options = {}) {
   using world = new EditedWorld(story);
   sabotage?.(world);
@@ -32,7 +32,7 @@ export async function playStory(story: Story, { sabotage }: Options = {}) {
   };
 }
 
-/** Removes steps and their details, as long as a finding of the first one's kind is left. */
+/** Removes steps and their details, as long as a finding of the same kind as the first one remains. */
 export async function shrinkEdits(seed: number) {
   let story = drawStory(seed);
   let played = await playStory(story);

@@ -70,6 +70,6 @@ test.each([
   ["a suspended pager still pages", ignoreSuspend, /^page while suspended/, 3],
   ["an edit resolves each alert", reopenAlertsAfterEdit, /^early resolve/, 2],
   ["a resolve goes to the default's current URL", resolveAtCurrentUrl, /^open alert/, 5],
-])("sabotage: it is found if %s", (_, sabotage, finding, first) =>
+])("sabotage: it is detected if %s", (_, sabotage, finding, first) =>
   expectFound(finding, (seed) => playEdits(seed, { sabotage }), first),
 );

@@ -3,7 +3,7 @@ import { type Configuration, defaultName, type Env, type Service, type Spec, typ
 /** `null` removes a field. */
 export type SpecChange = { readonly [Field in keyof Spec]?: Spec[Field] | null };
 
-/** An act that does not apply changes nothing, so a story can be played without any of its acts. */
+/** An act that does not apply changes nothing, so a story can still run if any of its acts is removed. */
 export type Act =
   | { readonly kind: "fail"; readonly apps: readonly string[]; readonly clusters: readonly string[] }
   | { readonly kind: "recover"; readonly apps: readonly string[] }

@@ -14,7 +14,7 @@ export const services: readonly Service[] = ["platform", "shop", "payments"];
 /** An app that fails again sooner is flapping, which has rules of its own. */
 const healthyMs = 20 * minuteMs;
 
-/** Signalman cannot ask this host, so these stories need neither git nor a server. */
+/** Signalman cannot query this host, so these stories need neither git nor a server. */
 const host = { url: "https://git.example.com/acme/deploy", apiUrl: "https://git.example.com/api", token: "unused" } as TeamHost;
 
 /** Fleet, Signalman and a pager. It performs a story's steps, and records the history that the checker reads. */
@@ -182,7 +182,7 @@ export class EditedWorld {
     this.#setHealthy({ kind: "app", name, clusters }, false);
   }
 
-  /** An app stays down while one of its clusters is silent, because nobody could see it recover. */
+  /** An app stays down while one of its clusters is offline, because its recovery could not be observed. */
   #recover(name: string): void {
     const outage = this.#findOutage(name);
     if (outage === undefined || !outage.clusters.every((it) => this.stage.fleet.isOnline(it))) return;

@@ -5,15 +5,15 @@ import { playedGitRepo } from "./played-git-repo.ts";
 import { Reporting } from "./reporting.ts";
 
 interface Play {
-  /** Of the GitRepo and the Notification. */
+  /** The name of the GitRepo and the Notification. */
   readonly name: string;
   readonly failure: Failure | null;
   readonly known: KnownAnswers;
 }
 
 /**
- * For each fault, one test: it plays a rollout without faults to learn the requests, and then once for each of them, which fails.
- * Each play has its own process and GitRepo.
+ * Defines one test for each fault. The test runs a rollout without faults to record the requests, and then runs it once for each
+ * request, with that request failing. Each run has its own process and GitRepo.
  */
 export function failEachRequest(start: () => Promise<MergedRepository>, expected: readonly RegExp[]): void {
   test.each(faults)("%s to any one request delays the report, or the condition names it", async (fault) => {
@@ -71,16 +71,16 @@ async function play(repository: MergedRepository, { name, failure, known }: Play
   return { requests: network.requests, problems };
 }
 
-/** True if the newest state is the wanted one, and nothing is shown twice. */
+/** True if the newest state is the expected one, and nothing is shown twice. */
 function shows(shown: readonly string[], { kind, wanted }: { kind: string; wanted: "failure" | "success" }): boolean {
   if (kind === "pullRequestComment")
     return shown.length === 1 && shown.every((it) => it.startsWith(wanted === "success" ? "✅ Deployed" : "❌ Failed"));
   return shown.at(-1) === wanted && shown.filter((it) => it === wanted).length === 1;
 }
 
-/** Only a refusal may hold a report back. Every other fault passes by itself, and so must its effect. */
+/** Only a denied request may block a report. Every other fault is transient, so its effect must be transient too. */
 function namesCause(condition: string, { request, fault }: Failure): boolean {
-  // That is what GitHub means by this answer.
+  // That is what this response means on GitHub.
   if (fault === 404 && request.includes("/installation #") && condition.includes("App is not installed")) return true;
   return (fault === 401 || fault === 403 || fault === 404) && condition.includes(`${fault}: said by the test`);
 }

@@ -14,18 +14,21 @@ interface Answer {
   readonly body: Uint8Array;
 }
 
-/** A repository's answers that no report changes, such as its history. The host is asked for each only once, to save time. */
+/**
+ * A repository's responses that no report changes, such as its history. Each is requested from the host only once, to save time.
+ */
 export type KnownAnswers = Map<string, Answer>;
 const changing = /\/(status|comments|notes|deployments|check-runs|pipelines)/;
 
 /**
- * Stands between the product and a host on loopback. It names each request, and lets one of them fail. A request that gets a
- * status does not reach the host. One whose answer is cut or withheld does, and the product's signal is ignored.
+ * A proxy between the product and a host on loopback. It names each request, and makes one of them fail. A request that fails
+ * with a status does not reach the host. A request whose response is truncated or withheld does reach it, and the product's
+ * signal is ignored.
  */
 export class FaultyNetwork {
   /** "POST /repos/acme/shop/statuses/SHA #2" is the second request of its kind. */
   readonly requests: string[] = [];
-  /** Requests that the host has yet to answer. */
+  /** Requests to which the host has not responded yet. */
   readonly underWay = new Set<Promise<unknown>>();
   readonly #failure: Failure | null;
   readonly #known: KnownAnswers;

@@ -25,33 +25,36 @@ test.each([
   ["it is not on GitHub", "token", 404, { url: elsewhere }],
   ["Gitea denies the token", "token", 403, hostedOn("gitea", "v1")],
   ["GitLab hides it from the token", "token", 404, hostedOn("gitlab", "v4")],
-] as const)("if %s, the error says how to exclude the GitRepo, and the chat is not blocked", async (_, as, status, changes) => {
-  const repository = { ...(await mergedOnGitHub(as)), destinations, ...changes };
-  onTestFinished(async () => void (await repository.close()));
-  const host: Fetch = async () => Response.json({ message: "No access" }, { status });
-  const reporting = new Reporting(new FaultyNetwork(null, { known: new Map(), host }));
-  const posts: string[] = [];
-  await reporting.start(repository.settings, {
-    http: async ({ body }) => {
-      posts.push(body);
-      return { status: 200, headers: {}, body: "ok" };
-    },
-    readSecret: async ({ key }) => key,
-  });
-  onTestFinished(() => reporting.stop());
-  const fleet = await playedGitRepo(
-    { ...repository, destinations: { ...repository.destinations, chat } },
-    { name: "shop", reporting },
-  );
-  fleet.job(repository.merged, "complete");
-  fleet.apply();
-  await fleet.pass(4);
-  expect(reporting.failing?.message).toContain(advice);
-  expect(posts).toEqual([expect.stringContaining(repository.merged)]);
+] as const)(
+  "if %s, the error explains how to exclude the GitRepo, and the chat is not blocked",
+  async (_, as, status, changes) => {
+    const repository = { ...(await mergedOnGitHub(as)), destinations, ...changes };
+    onTestFinished(async () => void (await repository.close()));
+    const host: Fetch = async () => Response.json({ message: "No access" }, { status });
+    const reporting = new Reporting(new FaultyNetwork(null, { known: new Map(), host }));
+    const posts: string[] = [];
+    await reporting.start(repository.settings, {
+      http: async ({ body }) => {
+        posts.push(body);
+        return { status: 200, headers: {}, body: "ok" };
+      },
+      readSecret: async ({ key }) => key,
+    });
+    onTestFinished(() => reporting.stop());
+    const fleet = await playedGitRepo(
+      { ...repository, destinations: { ...repository.destinations, chat } },
+      { name: "shop", reporting },
+    );
+    fleet.job(repository.merged, "complete");
+    fleet.apply();
+    await fleet.pass(4);
+    expect(reporting.failing?.message).toContain(advice);
+    expect(posts).toEqual([expect.stringContaining(repository.merged)]);
 
-  const suspended = Object.keys(repository.destinations).map((name) => ({ name, suspend: true }));
-  const spec = { overrides: "shop", gitRepos: { names: ["shop"] }, destinations: suspended };
-  reporting.feed({ kind: "notification", change: { kind: "put", object: { ...notification([]), spec } } });
-  await fleet.pass(1);
-  expect(reporting.failingByName.get("shop")).toBeNull();
-});
+    const suspended = Object.keys(repository.destinations).map((name) => ({ name, suspend: true }));
+    const spec = { overrides: "shop", gitRepos: { names: ["shop"] }, destinations: suspended };
+    reporting.feed({ kind: "notification", change: { kind: "put", object: { ...notification([]), spec } } });
+    await fleet.pass(1);
+    expect(reporting.failingByName.get("shop")).toBeNull();
+  },
+);

@@ -7,7 +7,7 @@ import { Reporting } from "./reporting.ts";
 
 const message = "Resource not accessible by personal access token";
 
-test("a token that may not read pull requests gets its statuses, a condition that says so, and later its comment", async () => {
+test("a token that cannot read pull requests gets its statuses, a condition with that cause, and later its comment", async () => {
   const repository = await mergedOnGitHub("token");
   onTestFinished(async () => void (await repository.close()));
   let isGranted = false;

@@ -25,7 +25,7 @@ function fleetOf({ url, before }: MergedRepository, { name, reporting }: { name:
   let rollout = { gitRepo: name, commit: "", repo: url, clusters: ["c0"] };
   let jobs = 0;
   const poll = () => {
-    // The first commit is pinned, because the branch has left it already.
+    // The first commit is pinned, because the branch has already moved past it.
     const revision = rollout.commit === before ? before : "";
     reporting.feed(...put(gitRepo(rollout), name, { branch: "main", revision, lastPollingMs: clock.now() }));
     reporting.feed(...put(cluster("c0"), "c0", { lastSeenMs: clock.now() }));

@@ -40,7 +40,7 @@ export class Reporting {
   failing: NotificationReport["failing"] = null;
   /** The same for each of several Notifications. */
   readonly failingByName = new Map<string, NotificationReport["failing"]>();
-  /** Every try that failed, for the message of a failed test. */
+  /** Every failed attempt, for the message of a failed test. */
   readonly tries: string[] = [];
   readonly #network: FaultyNetwork;
   readonly #abort = new AbortController();
@@ -99,7 +99,7 @@ export class Reporting {
     for (const input of inputs) this.#engine.feed(input);
   }
 
-  /** Moves the clock from timer to timer. It stands still while real work goes on, so a slow machine causes no time-out. */
+  /** Moves the clock from timer to timer. The clock is paused during real work, so a slow machine causes no timeout. */
   async pass(ms: number): Promise<void> {
     const { clock } = this;
     const endMs = clock.now() + ms;
@@ -116,7 +116,7 @@ export class Reporting {
     this.#sign.mockRestore();
   }
 
-  /** Resolves when all that is left waits for the clock, or for ever. */
+  /** Resolves when all remaining work waits for the clock, or waits forever. */
   async #rest(): Promise<void> {
     for (;;) {
       await turn();

@@ -11,7 +11,7 @@ const cacheFails = expect.stringMatching(
 );
 
 test.each(["versionGone", "serverDown"] as const)(
-  "chart-gone (%s): cache fails, and the changes of others are held up",
+  "chart-gone (%s): cache fails, and the changes of other apps are blocked",
   async (fault) => {
     await using it = await startShop();
     it.setChartFault(fault);
@@ -62,7 +62,7 @@ test("status shows first that Fleet is blocked, why, and which changes wait", as
 });
 
 describe.each(["0.16", "0.17"] as const)("forced-sync on Fleet %s", (fleetVersion) => {
-  test("a Job that fails for a commit which runs is told without an author, and once", async () => {
+  test("a Job that fails for an already running commit is reported once, without an author", async () => {
     await using it = await startShop({ fleetVersion });
     it.setChartFault("serverDown");
     for (const act of [it.forceSync, () => it.stage.restart(0), it.forceSync]) {
@@ -78,7 +78,7 @@ describe.each(["0.16", "0.17"] as const)("forced-sync on Fleet %s", (fleetVersio
     expect([it.headlines(), it.openAlerts()]).toEqual([["▶️ Deployments of cache are no longer blocked in dev and prod"], []]);
   });
 
-  test("a healthy one says nothing, although Fleet loses the field that shows it", async () => {
+  test("a successful sync is not reported, although Fleet loses the field that shows it", async () => {
     await using it = await startShop({ fleetVersion, fleetTimings: { ...recordedTimings, lostSyncs: 1 } });
     it.forceSync();
     await it.pass();
@@ -107,7 +107,7 @@ test("stays-red: a change that ran is deployed again when its app recovers", asy
   ]);
 });
 
-test("a forced sync beside a failing Job does not blame the last change for another app's deleted Bundle", async () => {
+test("a forced sync during a Job failure does not blame the last change for another app's deleted Bundle", async () => {
   await using it = await startShop({ fleetVersion: "0.17" });
   it.setChartFault("serverDown");
   await it.merge("Pay", release("pay", 3), 700_000);

@@ -49,7 +49,7 @@ test.each([
   expect(it.readProblems()).toEqual([]);
 });
 
-test("a receiver that keeps its URL gets the whole pause that it asks for", async () => {
+test("a receiver that keeps its URL gets the whole pause that it requests", async () => {
   await using it = await startRejecting({ status: 429, headers: { "retry-after": "3600" } });
   it.accept();
   await it.minutes(30);

@@ -7,7 +7,7 @@ import { serverAlert } from "./server-alert.ts";
 const payIsDown = "❌ pay 2 is degraded in dev and prod";
 
 test.each(["a forced sync", "any commit"])(
-  "bundle-deleted: it pages after the grace period, and %s ends that",
+  "bundle-deleted: it pages after the grace period, and %s resolves the alert",
   async (remedy) => {
     await using it = await startShop();
     it.deleteBundle("pay");
@@ -27,7 +27,7 @@ test.each(["a forced sync", "any commit"])(
   },
 );
 
-test("a Bundle that is back within the grace period is no news", async () => {
+test("a Bundle that is back within the grace period is not reported", async () => {
   await using it = await startShop();
   it.deleteBundle("pay");
   await it.pass(30_000);
@@ -36,7 +36,7 @@ test("a Bundle that is back within the grace period is no news", async () => {
   expect([it.chat(), it.alerts, await it.toldTo(1)]).toEqual([[], [], payIsDeployed]);
 });
 
-test("a commit that removes the app after all ends the alert", async () => {
+test("a commit that then removes the app resolves the alert", async () => {
   await using it = await startShop();
   it.deleteBundle("pay");
   await it.pass();
@@ -45,7 +45,7 @@ test("a commit that removes the app after all ends the alert", async () => {
   expect([it.headlines(), it.openAlerts()]).toEqual([["🗑️ pay is uninstalled from dev and prod; the failure is resolved"], []]);
 });
 
-test("while no Job can bring it back, it stays down", async () => {
+test("while no Job can recreate it, it stays down", async () => {
   await using it = await startShop();
   it.setChartFault("serverDown");
   it.deleteBundle("pay");
@@ -59,7 +59,7 @@ test.each([
   ["a commit", (it: Shop) => it.merge("No pay", removal("pay"), 0)],
   ["an edit of the GitRepo's paths", (it: Shop) => it.fleet.changeGitRepo("house", { paths: ["apps/cache", "apps/cart"] })],
   ["the deletion of the GitRepo", (it: Shop) => it.fleet.removeGitRepo("house")],
-])("a Bundle that goes with %s is wanted, and pages nobody", async (_, act) => {
+])("a Bundle that is deleted with %s is an intended removal, and does not page", async (_, act) => {
   await using it = await startShop();
   await Promise.resolve(act(it));
   await it.pass();
@@ -109,7 +109,7 @@ test("a stage that returns while a Job fails does not show a deleted app as depl
   expect(text).not.toMatch(/^cart .* deployed\b/m);
 });
 
-test("a forced sync whose Job fails again does not end the alert for a deleted Bundle", async () => {
+test("a forced sync whose Job fails again does not resolve the alert for a deleted Bundle", async () => {
   await using it = await startShop({ stages: { c1: "dev", c2: "prod", c3: "prod" } });
   it.setChartFault("serverDown");
   it.deleteBundle("cart");

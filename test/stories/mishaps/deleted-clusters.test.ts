@@ -6,7 +6,7 @@ import { release } from "./world.ts";
 
 const gitRepos = ["cart", "pay"].map((name) => ({ name, paths: [`apps/${name}`] }));
 
-test("cluster-retired: the changes that waited for a deleted cluster are deployed, and nobody is called for that", async () => {
+test("cluster-retired: the changes that waited for a deleted cluster are deployed, and nobody is paged", async () => {
   await using it = await startWorld({ files: apps("cart", "pay"), gitRepos, stages: { c1: "dev", c2: "prod", c3: "prod" } });
   await it.pass(deploysMs);
   it.stage.fleet.setClusterAway("c3", 2 * failsMs);
@@ -42,7 +42,7 @@ test.each([
   [{ dev: "2", prod: "2" }, 20, /^success: cart 2 .* deployed to dev$/],
   [{ prod: "2" }, 20, /^failure: Not confirmed/],
   [{ prod: "2" }, 60_000, /^failure: Not confirmed/],
-])("if prod's only cluster is deleted, the change %j claims only what ran (steps of %d ms)", async (byStage, stepMs, status) => {
+])("if prod's only cluster is deleted, the change %j reports only what ran (steps of %d ms)", async (byStage, stepMs, status) => {
   await using it = await waitForOnlyCluster(byStage, stepMs);
   it.stage.fleet.removeCluster("c2");
   await it.pass();

@@ -12,7 +12,7 @@ async function statusOf(it: Shop, number: number, gitRepo: string) {
   return (await it.host.statuses(it.merges[number - 1]!.sha)).get(`fleet/fleet-default/${gitRepo}`);
 }
 
-test("no change is green in a GitRepo that has lost its only cluster, until that is back", async () => {
+test("no change is green in a GitRepo that has lost its only cluster, until the cluster is back", async () => {
   await using it = await startDivided("a GitRepo for each cluster");
   it.fleet.setClusterLabels("c2", {});
   await it.pass();
@@ -38,7 +38,7 @@ test("a change is not credited with another GitRepo whose forced sync had failed
   expect(await it.toldTo(2)).toEqual(["✅ cart 2 is deployed to dev and prod", "success: cart 2 is deployed to dev and prod"]);
 });
 
-test("a change hears nothing of another GitRepo that has no cluster", async () => {
+test("a change gets no report about another GitRepo that has no cluster", async () => {
   await using it = await startDivided("a GitRepo for each app");
   it.fleet.changeGitRepo("pay", { targets: [{ name: "edge", matchLabels: { stage: "edge" } }] });
   await it.pass();
@@ -47,9 +47,9 @@ test("a change hears nothing of another GitRepo that has no cluster", async () =
   expect(await it.toldTo(2)).toEqual(["✅ cart 2 is deployed to dev and prod", "success: cart 2 is deployed to dev and prod"]);
 });
 
-test("a GitRepo's only Bundle pages if it is deleted soon after its clusters got a further label", async () => {
+test("a GitRepo's only Bundle pages if it is deleted soon after its clusters got another label", async () => {
   await using it = await startDivided("a GitRepo for each app");
-  // The fault needs the watch of BundleDeployments to be ahead of that of Bundles, as it is about every second time.
+  // The fault occurs only if the BundleDeployment watch is ahead of the Bundle watch, which happens about half of the time.
   for (const rack of ["1", "2", "3", "4"]) {
     it.fleet.setClusterLabels("c1", { stage: "dev", rack });
     it.fleet.setClusterLabels("c2", { stage: "prod", rack });
@@ -94,7 +94,7 @@ test("a change of a deleted Bundle is no removal, if its only cluster has left w
 });
 
 test.each(["one GitRepo", "a GitRepo for each cluster"] as const)(
-  "with %s, a failure and a removal beside it name stages",
+  "with %s, a failure and a concurrent removal name their stages",
   async (division) => {
     const fleet = { division, stages: { c1: "dev", c2: "prod", c3: "prod" }, hasNeighbour: false };
     await using it = await startShop(estateOf(fleet, ["cache", "cart", "pay"]));

@@ -42,7 +42,7 @@ test.each<Case>([
   ["passwordExpired", "valuesAndOtherFleetYaml"],
   ["tagGone", "values"],
   ["apiServerDown", "otherAppAndScript"],
-])("%s holds up a change of %s, pages, and every output advises Force Update", async (error, change) => {
+])("%s blocks a change of %s, pages, and every output advises Force Update", async (error, change) => {
   await using it = await mergeDuring(jobErrors[error], change);
   const chat = it.chat().join();
   expect(await it.toldTo(2)).toEqual([expect.stringMatching(/^⚠️ .* blocked/), expect.stringMatching(/^failure: Blocked/)]);
@@ -63,7 +63,7 @@ test.each<[...Case, cause: RegExp]>([
   expect(it.chat().join()).toContain("<@U2>");
 });
 
-test("beside Fleet's Unknown error, every output leads to the Job's log", async () => {
+test("with Fleet's Unknown error, every output points to the Job's log", async () => {
   await using it = await mergeDuring(jobErrors.hidden, "fleetYaml");
   for (const text of [it.chat().join(), it.comment(2), it.status().text()]) expect(text).toContain("log of the GitRepo's Job");
 });

@@ -1,17 +1,20 @@
-// The judge of the random stories. It reads only what people were told, and what the simulated clusters run.
+// The judge of the random stories. It reads only what was reported, and what the simulated clusters run.
 
-/** What is true of one GitRepo at a rest, by the simulator. */
+/** The actual state of one GitRepo in a steady state, according to the simulator. */
 export interface Truth {
-  /** The apps whose Bundle was deleted by hand, that no Job has written since, and that some cluster has lacked all the time. */
+  /**
+   * The apps whose Bundle was deleted manually, that no Job has written since, and that have been missing from some cluster ever
+   * since.
+   */
   readonly deleted: readonly string[];
-  /** The apps that some cluster ran at the last rest, and has since lost with its label. */
+  /** The apps that some cluster ran at the last steady state, and that were uninstalled since because it lost its label. */
   readonly uninstalled: readonly { readonly app: string; readonly cluster: string }[];
   /** True if the last Job has failed for the chart of cache. */
   readonly isBlocked: boolean;
   readonly hasClusters: boolean;
   readonly changes: readonly {
     readonly app: string;
-    /** The app lies in this GitRepo's paths. */
+    /** The app is in this GitRepo's paths. */
     readonly isHere: boolean;
     /** Each cluster that is targeted runs the version of this pull request. */
     readonly runs: boolean;
@@ -20,9 +23,9 @@ export interface Truth {
   }[];
 }
 
-/** What people have been told. */
+/** What has been reported. */
 export interface Told {
-  /** The chat's messages since the last rest, as JSON. */
+  /** The chat's messages since the last steady state, as JSON. */
   readonly chat: readonly string[];
   readonly openAlerts: readonly string[];
   /** For each pull request: all its comments, and this GitRepo's row and status. */
@@ -36,7 +39,7 @@ export function judgeMishaps(truth: Truth, told: Told): readonly string[] {
   return [...judgeBlame(told), ...judgeChanges(truth, told), ...judgeAbsences(truth, told), ...judgeAlerts(truth, told)];
 }
 
-/** Every change of these stories is sound. */
+/** No change in these stories is broken. */
 function judgeBlame({ chat, changes }: Told): readonly string[] {
   const inChat = chat.filter((it) => it.includes("<@") || /"text":"(?:❌|🗑️)[^"]* by author/.test(it));
   return [

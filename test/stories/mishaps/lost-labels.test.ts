@@ -8,7 +8,7 @@ const uninstalledFrom = (cluster: string) =>
   `🗑️ cache, cart and pay are uninstalled from ${cluster} · No longer targeted because the cluster's labels or groups changed`;
 const loseLabel = (it: Shop, cluster: string) => it.fleet.setClusterLabels(cluster, { stag: "prod" });
 
-test("label-lost: the chat hears which apps left each cluster and why, nobody is called, and no status is written", async () => {
+test("label-lost: the chat shows which apps left each cluster and why, with no page and no status", async () => {
   await using it = await startShop();
   const before = it.stage.requested.length;
   for (const cluster of ["c2", "c1"]) {
@@ -24,9 +24,9 @@ test("label-lost: the chat hears which apps left each cluster and why, nobody is
 test.each([
   ["shop-dev", []],
   ["library", [expect.stringContaining("cart and pay are uninstalled from c2")]],
-])("apps of another GitRepo stand in for those of shop-prod only in the same namespace: %s", async (namespace, expected) => {
+])("apps of another GitRepo replace those of shop-prod only in the same namespace: %s", async (namespace, expected) => {
   const inFolder = (folder: string) => bundles({ [`${folder}/cart`]: "acme/cart:1", [`${folder}/pay`]: "acme/pay:1" });
-  // The simulator deploys to a namespace that is called like the GitRepo.
+  // The simulator deploys to a namespace that is named after the GitRepo.
   await using it = await startWorld({
     files: { ...inFolder("apps"), ...inFolder("others") },
     gitRepos: [
@@ -42,7 +42,7 @@ test.each([
   expect(it.chat().filter((text) => text.includes("uninstalled"))).toEqual(expected);
 });
 
-test("a cluster that loses its label opens no stage without a name", async () => {
+test("a cluster that loses its label creates no unnamed stage", async () => {
   await using it = await startShop({ stages: { c1: "dev", c2: "prod", c3: "prod" } });
   it.deleteBundle("cart");
   await it.pass();
@@ -60,7 +60,7 @@ test("a restart between the loss and its message loses nothing", async () => {
   expect(it.chat()).toEqual([uninstalledFrom("c2")]);
 });
 
-test("a merge while no cluster is targeted gets no success, and says why", async () => {
+test("a merge while no cluster is targeted gets no success, and shows why", async () => {
   await using it = await startShop();
   for (const cluster of ["c1", "c2"]) loseLabel(it, cluster);
   await it.pass();
@@ -96,7 +96,7 @@ test.each([
       it.fleet.setClusterLabels("c2", { stage: "prod" });
     },
   ],
-])("a cluster that %s is not said to be untargeted", async (_, act) => {
+])("a cluster that %s is not reported as untargeted", async (_, act) => {
   await using it = await startShop();
   await it.stage.notify("pagerduty", plain(shipped("pagerduty", { untargeted: "failure" })));
   await Promise.resolve(act(it));
@@ -104,13 +104,13 @@ test.each([
   expect([it.chat().filter((text) => text.includes("targeted")), it.alerts]).toEqual([[], []]);
 });
 
-describe("with `untargeted: failure`, the pager calls", () => {
+describe("with `untargeted: failure`, a page is sent", () => {
   test.each([
     ["the label is back", (it: Shop) => it.fleet.setClusterLabels("c2", { stage: "prod" }), /: house has recovered/],
     ["the cluster is unregistered", (it: Shop) => it.fleet.removeCluster("c2"), /: house has recovered/],
     ["the GitRepo is deleted", (it: Shop) => it.fleet.removeGitRepo("house"), /: house is no longer reported/],
     ["a day has passed", (it: Shop) => it.pass(86_400_000), /: house is no longer reported/],
-  ])("once, and the alert ends when %s", async (_, act, end) => {
+  ])("once, and the alert is resolved when %s", async (_, act, end) => {
     await using it = await startShop();
     await it.stage.notify("pagerduty", plain(shipped("pagerduty", { untargeted: "failure", when: "production" })));
     for (const cluster of ["c1", "c2"]) {

@@ -14,27 +14,31 @@ async function start(...names: readonly string[]) {
   return { ...it, fleet, add: (name: string) => fleet.addGitRepo({ repo: it.host.url, branch: "main", ...gitRepoOf(name) }) };
 }
 
-test.each(["Force Update", "a commit"])("other-gitrepo: cart hears nothing of pay's block, which ends with %s", async (end) => {
-  await using it = await start("cart", "pay");
-  it.fleet.mishaps.setChartFault("apps/pay", "serverDown");
-  await it.merge("First", release("cart", 2), deploysMs);
-  await it.merge("Guide", { "README.md": "Read me\n" }, deploysMs);
-  await it.stage.restart();
-  await it.merge("Second", release("cart", 3), deploysMs);
-  expect([await it.toldTo(1), await it.toldTo(3), it.openAlerts().length]).toEqual([cartIsDeployed(2), cartIsDeployed(3), 1]);
-  it.fleet.mishaps.setChartFault("apps/pay", null);
-  if (end === "Force Update") it.fleet.forceSync("pay");
-  else await it.merge("Third", release("cart", 4));
-  await it.pass();
-  for (const { number } of it.merges) expect(it.comment(number) + (await it.toldTo(number)).join()).not.toMatch(/pay|No changes/);
-  expect([it.comment(2), it.openAlerts()]).toEqual(["", []]);
-  expect(it.chat().filter((text) => text.includes("pay"))).toEqual([
-    expect.stringMatching(/^▶️ Deployments of pay are no longer blocked in dev and prod · [^·<]*$/),
-    expect.stringMatching(/^❌ Deployments of pay are blocked in dev and prod · [^·<]*$/),
-  ]);
-});
+test.each(["Force Update", "a commit"])(
+  "other-gitrepo: pay's block is not reported for cart, and is resolved by %s",
+  async (end) => {
+    await using it = await start("cart", "pay");
+    it.fleet.mishaps.setChartFault("apps/pay", "serverDown");
+    await it.merge("First", release("cart", 2), deploysMs);
+    await it.merge("Guide", { "README.md": "Read me\n" }, deploysMs);
+    await it.stage.restart();
+    await it.merge("Second", release("cart", 3), deploysMs);
+    expect([await it.toldTo(1), await it.toldTo(3), it.openAlerts().length]).toEqual([cartIsDeployed(2), cartIsDeployed(3), 1]);
+    it.fleet.mishaps.setChartFault("apps/pay", null);
+    if (end === "Force Update") it.fleet.forceSync("pay");
+    else await it.merge("Third", release("cart", 4));
+    await it.pass();
+    for (const { number } of it.merges)
+      expect(it.comment(number) + (await it.toldTo(number)).join()).not.toMatch(/pay|No changes/);
+    expect([it.comment(2), it.openAlerts()]).toEqual(["", []]);
+    expect(it.chat().filter((text) => text.includes("pay"))).toEqual([
+      expect.stringMatching(/^▶️ Deployments of pay are no longer blocked in dev and prod · [^·<]*$/),
+      expect.stringMatching(/^❌ Deployments of pay are blocked in dev and prod · [^·<]*$/),
+    ]);
+  },
+);
 
-test("a change of a blocked GitRepo's own folder is held up, and so is one of a folder that may be shared", async () => {
+test("a change of a blocked GitRepo's own folder is blocked, and so is one of a folder that may be shared", async () => {
   await using it = await start("cart", "pay");
   it.fleet.mishaps.setChartFault("apps/pay", "serverDown");
   await it.merge("Pay", release("pay"), deploysMs);
@@ -52,7 +56,7 @@ test("the folders of a GitRepo in fleet-local are not shared with fleet-default"
   expect([it.comment(1), it.openAlerts().length]).toEqual(["", 1]);
 });
 
-test("new-gitrepo: a first rollout is not put on the newest pull request, and its failure is posted and pages", async () => {
+test("new-gitrepo: a first rollout is not attributed to the newest pull request, and its failure is posted and pages", async () => {
   await using it = await start("cart");
   await it.merge("Prepare pay", bundles({ "apps/pay": "acme/pay:1.l" }), deploysMs);
   it.add("web");
@@ -67,7 +71,7 @@ test("new-gitrepo: a first rollout is not put on the newest pull request, and it
   expect([it.chat(), it.openAlerts().length]).toEqual([["❌ pay 1.l failed in dev and prod"], 1]);
 });
 
-test("the newest pull request answers for a new GitRepo whose folder it changed", async () => {
+test("the newest pull request gets the outcome of a new GitRepo whose folder it changed", async () => {
   await using it = await start("cart");
   await it.merge("Prepare pay", bundles({ "apps/pay": "acme/pay:1.l" }), deploysMs);
   it.add("pay");
@@ -78,9 +82,9 @@ test("the newest pull request answers for a new GitRepo whose folder it changed"
   ]);
 });
 
-test("cart is not credited with pay's Bundle, which was deleted by hand and comes back with its commit", async () => {
+test("cart is not credited with pay's Bundle, which was deleted manually and comes back with its commit", async () => {
   await using it = await start("cart", "pay");
-  // Fleet's objects come in another order in each round.
+  // Fleet's objects arrive in a different order in each round.
   for (const tag of [2, 3, 4, 5, 6]) {
     it.fleet.mishaps.deleteBundle({ gitRepo: "pay", path: "apps/pay" });
     await it.pass(2 * deploysMs);
@@ -107,7 +111,7 @@ test("cart is not credited with pay, which recovers by itself while cart's commi
   }
 });
 
-test("a blocked GitRepo holds up no change of another shard's GitRepo", async () => {
+test("a blocked GitRepo blocks no change of another shard's GitRepo", async () => {
   await using it = await start("pay");
   it.fleet.addGitRepo({ repo: it.host.url, branch: "main", ...gitRepoOf("cart"), labels: { "fleet.cattle.io/shard-ref": "b" } });
   await it.pass(deploysMs);

@@ -49,7 +49,7 @@ describe.each(Object.entries(divisions))("pay goes down soon after its change, w
     expect([it.openAlerts().length, it.series()]).toEqual([2, ["cart prod true down", "pay prod true down"]]);
   });
 
-  test("together with web, while Signalman is away at the end of the grace period: the change stays deployed", async () => {
+  test("together with web, while Signalman is down at the end of the grace period: the change stays deployed", async () => {
     await using it = await start();
     it.stop("c2", "pay", "web");
     await it.pass(deploysMs);
@@ -94,7 +94,7 @@ describe.each(Object.entries(divisions))("pay goes down soon after its change, w
     expect(await it.blaming()).toEqual(all);
   });
 
-  test("beside an app that was sick before, or that has only a short dip: the change is blamed", async () => {
+  test("next to an app that was already unhealthy, or is unhealthy only briefly: the change is blamed", async () => {
     await using it = await start();
     it.stop("c2", "web");
     await it.pass(deploysMs);
@@ -105,7 +105,7 @@ describe.each(Object.entries(divisions))("pay goes down soon after its change, w
     expect(await it.blaming()).toEqual(all);
   });
 
-  test("also on a cluster where all else runs: the change is blamed", async () => {
+  test("also on a cluster where all other apps run: the change is blamed", async () => {
     await using it = await start();
     it.stop("c1", "pay", "cart");
     it.stop("c2", "pay");
@@ -156,7 +156,7 @@ test.each([15, 90])(
   },
 );
 
-test("the bundle of a parent folder, which goes down with its child, excuses no change", async () => {
+test("a parent folder's bundle that goes down with its child does not clear a change of blame", async () => {
   await using it = await startShop({ files: { ...apps("cache", "cart", "pay"), ...bundles({ apps: "acme/base:1" }) } });
   for (const path of ["apps", "apps/pay"]) it.fleet.setHealthy({ gitRepo: "house", path, cluster: "c2" }, false);
   await it.pass();

@@ -9,10 +9,10 @@ import { judgeMishaps, type Told, type Truth } from "./judge-mishaps.ts";
 import { release, type Shop, startShop } from "./world.ts";
 
 const names = ["cart", "pay"];
-/** Fleet has polled, and its Job has ended. Signalman can tell a deletion by hand only from then on. */
+/** Fleet has polled, and its Job has ended. Signalman can detect a manual deletion only from then on. */
 const jobMs = 60_000;
 
-/** What the story knows beside the simulator. */
+/** The state that the story tracks in addition to the simulator's. */
 class Plot {
   isServerDown = false;
   isBlocked = false;
@@ -74,7 +74,7 @@ function liveTags(it: Shop) {
   );
 }
 
-/** What the clusters run now, ran at the last rest, and have run after any act. */
+/** What the clusters run now, ran at the last steady state, and have run after any act. */
 type Tags = Readonly<Record<"live" | "before" | "ever", ReturnType<typeof liveTags>>>;
 
 function truthOf({ apps, clusters }: Part, plot: Plot, { live, before, ever }: Tags): Truth {
@@ -122,7 +122,7 @@ async function judge(it: Shop, plot: Plot, tags: Tags): Promise<readonly string[
   return [...new Set((await Promise.all(ofParts)).flat())];
 }
 
-/** Plays sound changes among troubles that no commit causes, and judges each GitRepo at each rest. */
+/** Runs valid changes among problems that no commit causes, and checks each GitRepo at each steady state. */
 export async function playMishaps(seed: number, playing: Playing<Shop> = {}) {
   const [dice, fleet] = [new Dice(seed).fork("mishaps"), drawFleet(seed, ["dev", "prod"], playing.fleet)];
   const fleetVersion = dice.pick(["0.16", "0.16", "0.17"] as const);

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { readmeInstall } from "../../support/samples/readme-install.ts";
 import { startTroubledFleet, type TroubledFleet } from "../apps/troubled-fleet.ts";
 
-// The agents check in every 15 minutes, last at 12:15. So c2 is silent from 13:00, unless a new agent starts.
+// The agents check in every 15 minutes, last at 12:15. So c2 is offline from 13:00, unless a new agent starts.
 
 const stopped = "❌ Cluster c2 (prod) is offline";
 
@@ -29,7 +29,7 @@ function readGauge({ stage }: TroubledFleet): number | null {
 }
 
 describe("a redeployed agent that never starts", () => {
-  test("is silent from its last check-in, even if it is redeployed again", async () => {
+  test("has its missed check-ins counted from its last check-in, even if it is redeployed again", async () => {
     await using it = await start();
     await redeployAt(it, "12:28");
     await redeployAt(it, "12:50");
@@ -43,7 +43,7 @@ describe("a redeployed agent that never starts", () => {
     expect([it.calls(), readGauge(it)]).toEqual([["ended"], 0]);
   });
 
-  test("is silent from the redeploy after a restart, even if a commit waits for it", async () => {
+  test("has its missed check-ins counted from the redeploy after a restart, even if a commit waits for it", async () => {
     await using it = await start();
     await redeployAt(it, "12:28");
     await it.minutes(10);
@@ -56,7 +56,7 @@ describe("a redeployed agent that never starts", () => {
     expect((await it.toldTo(1)).join(" ")).not.toMatch(/never checked in|success|failure/);
   });
 
-  test("is left out under maxOffline only once it is offline", async () => {
+  test("is excluded under maxOffline only once it is offline", async () => {
     await using it = await start();
     await it.stage.notify("deployments", { ...readmeInstall().spec, maxOffline: 1 });
     await redeployAt(it, "12:28");
@@ -69,7 +69,7 @@ describe("a redeployed agent that never starts", () => {
   });
 });
 
-describe("a redeploy of a silent cluster, followed by a restart,", () => {
+describe("a redeploy of an offline cluster, followed by a restart,", () => {
   test("leaves its alert open until the agent checks in", async () => {
     await using it = await start();
     it.setOnline(["c2"], false);
@@ -86,7 +86,7 @@ describe("a redeploy of a silent cluster, followed by a restart,", () => {
     expect(it.calls()).toEqual(["ended"]);
   });
 
-  test("keeps a success that has left the cluster out", async () => {
+  test("keeps a success that excluded the cluster", async () => {
     await using it = await start();
     await it.stage.notify("deployments", { ...readmeInstall().spec, maxOffline: 1 });
     it.setOnline(["c2"], false);

@@ -22,7 +22,7 @@ test("deleted-but-ignored: `modified: ignore` covers an edited field, but not a 
   expect([it.headlines(), it.openAlerts()]).toEqual([["✅ pay 2 has recovered in prod"], []]);
 });
 
-test("not-owned: a resource of another owner is an edit, and pages nobody", async () => {
+test("not-owned: a resource of another owner is an edit, and does not page", async () => {
   await using it = await startShop();
   changePay(it, { isWhole: false, hasLostOwnership: true });
   await it.pass();
@@ -34,7 +34,7 @@ test("not-owned: a resource of another owner is an edit, and pages nobody", asyn
 test.each([
   ["its Pods go down", { isHealthy: false }, /: Deployment \S+: Available: 0\/1/],
   ["its workload is deleted", { isWhole: false, lacksWorkload: true }, /: Deployment \S+ is missing/],
-])("outage-behind-nuisance: beside a suspended Job, it is news once that %s", async (_, outage, cause) => {
+])("outage-behind-nuisance: next to a suspended Job, it is reported once that %s", async (_, outage, cause) => {
   await using it = await startShop();
   changePay(it, { hasSuspendedJob: true });
   await it.pass();
@@ -49,7 +49,7 @@ test.each([
   expect([it.alerts.length, it.status({ name: "pay" }).text()]).toEqual([2, expect.stringMatching(cause)]);
 });
 
-test("a Pod that restarts beside a suspended Job is no news", async () => {
+test("a Pod that restarts next to a suspended Job is not reported", async () => {
   await using it = await startShop();
   changePay(it, { hasSuspendedJob: true });
   await it.pass();

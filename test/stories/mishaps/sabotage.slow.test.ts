@@ -25,7 +25,7 @@ function awaitingOneField(it: Shop): void {
   };
 }
 
-/** Signalman does not keep what it loses of one kind. */
+/** Makes Signalman discard its records of lost objects of one kind. */
 const overlooking = (kind: "bundles" | "deployments") => (it: Shop) => {
   const { pass } = it;
   it.pass = (ms) => {
@@ -41,7 +41,7 @@ test.each([
   ["a forced sync waits for the field that Fleet has lost", awaitingOneField, /^an alert without trouble/, 3],
   ["a deleted Bundle is taken as wanted", overlooking("bundles"), /^a deleted app is green/],
   ["a lost label goes unnoticed", overlooking("deployments"), /^a loss is unheard/],
-])("sabotage: it is found if %s", async (_, sabotage, finding, first?: number) => {
+])("sabotage: it is detected if %s", async (_, sabotage, finding, first?: number) => {
   const fleet = { ...undividedAndAlone, stages: { c1: "dev", c2: "prod", c3: "prod" } };
   await expectFound(finding, (seed) => playMishaps(seed, { fleet, sabotage }), first);
 });

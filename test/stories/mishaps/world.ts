@@ -14,7 +14,9 @@ export const selecting = (...stages: readonly string[]) => ({
 
 export type Shop = Awaited<ReturnType<typeof startShop>>;
 
-/** The README's install with a chat and a pager. Cache, cart and pay run on c1 (dev) and c2 (prod), and #1 has raised pay to 2. */
+/**
+ * The README's install with a chat and a pager. Cache, cart and pay run on c1 (dev) and c2 (prod), and #1 has updated pay to 2.
+ */
 export async function startShop(options: Partial<WorldOptions> = {}) {
   const it = await startWorld({ files: apps("cache", "cart", "pay"), stages: { c1: "dev", c2: "prod" }, ...options });
   const { fleet } = it.stage;

@@ -10,22 +10,22 @@ export interface Case extends Standing, Said {
   readonly request: Merged;
   readonly now: Rest;
   readonly before: Rest;
-  /** The GitRepo runs what Fleet wants. */
+  /** The GitRepo runs Fleet's desired state. */
   readonly isHealthy: boolean;
   /** The status of its head, unless that is also a commit of a branch that Fleet follows. */
   readonly onOwnHead: Status | undefined;
   /** A part of it has run, and it never failed. That counts as a success for statuses and lists, but not for its row. */
   readonly passesInPart: boolean;
-  /** It had passed so before it failed, as when the undo of a later bump brings its broken line back. */
+  /** It had passed in part before it failed, as when the undo of a later bump restores its broken line. */
   readonly passedInPart: boolean;
-  /** It never ran whole, and it broke the GitRepo or was told of a failure. Only all of its lines can make it green. */
+  /** It never ran completely, and it broke the GitRepo or had a failure reported. It can be green only with all of its lines. */
   readonly hasFailed: boolean;
 }
 
 export function caseOf(record: GitRepoRecord, request: Merged, said: Said): Case {
   const [before, now] = record.rests.slice(-2) as [Rest, Rest];
   const standing = standingOf(record, request);
-  // Timing decides whether a sound change shares a failure. What it was told can only count against a success.
+  // Timing decides whether a valid change shares a failure. What was reported for it can only count against a success.
   const firstFailure = record.rests.findIndex(
     (it) =>
       hasFaultOf(it.wanted, request.adds) ||
@@ -54,7 +54,7 @@ export function listing({ webhooks }: Rest, { number }: Merged, type: string): R
   return webhooks.filter((it) => it.type === type && it.pullRequests.includes(number));
 }
 
-/** Its row says "Replaced" also if nothing was wrong with it. Only its statuses tell the two apart. */
+/** Its row shows "Replaced" even if nothing was wrong with it. Only its statuses distinguish the two cases. */
 export function isReplacedAfterFailure(said: Said | undefined): boolean {
   const hasPassed = [said?.onHead, said?.onCommit].some((it) => it?.state === "success") || said?.exitCode === 0;
   return says(said?.rows ?? [], "replaced") && !hasPassed;

@@ -10,5 +10,5 @@ export type Rule =
   | "wrong word"
   | "needless doubt";
 
-/** What one check of judge.ts finds: each broken rule, with a text that says how it is broken. */
+/** What one check of judge.ts finds: each violated rule, with a description of the violation. */
 export type Complaints = Iterable<readonly [Rule, string]>;

@@ -1,7 +1,7 @@
 import { Dice } from "../../../simulator/simulation/dice.ts";
 import { type Act, type App, apps, firstRelease, type Flow, type Method, sharedFolder, type Story } from "./story.ts";
 
-/** A change, and the reverts that followed it, each of the one before. */
+/** A change and its subsequent reverts, each of which reverts the one before. */
 interface Chain {
   readonly names: string[];
   readonly isBroken: boolean;
@@ -15,7 +15,7 @@ interface Chain {
 /** A longer chain would show nothing new. */
 const revertsMax = 4;
 
-/** Between two merges of a round: at once, while Fleet's Job starts, within a poll, and within the settle time. */
+/** The pauses between two merges of a round: none, while Fleet's Job starts, within a poll, and within the settle time. */
 const pausesMs = [0, 500, 1_000, 1_500, 2_000, 3_000, 5_000, 8_000, 16_000, 25_000];
 
 /** The same seed gives the same story on every host. */
@@ -35,15 +35,15 @@ export function drawStory(seed: number): Story {
   };
 }
 
-/** Draws only acts that are possible after those before them. */
+/** Generates only acts that are possible after the preceding acts. */
 class Author {
   readonly #dice: Dice;
   readonly #flow: Flow;
-  /** A chain ends when its lines are edited or mended, because git could not revert it without a conflict any more. */
+  /** A chain ends when its lines are edited or fixed, because git could no longer revert it without a conflict. */
   #chains: readonly Chain[] = [];
   readonly #tags: string[] = [firstRelease.tag];
   readonly #usualMethod: Method;
-  /** A team keeps to one. After a squash, a merge would bring commits whose changes it does not bring. */
+  /** A team always uses the same method. After a squash, a merge would bring commits without their changes. */
   readonly #promotionMethod: Method;
   /** After a squashed promotion, a second edit of a file conflicts in the next one. */
   readonly #mayEdit: boolean;
@@ -65,7 +65,7 @@ class Author {
     const groups = Array.from({ length: dice.pick([1, 1, 2, 2, 2, 3]) }, (): readonly Act[] => [this.#onMain()]);
     const onward = dice.chance(0.7) ? this.#onward() : [];
     if (onward.length > 0) groups.push(onward);
-    // Main lives on while production gets what was promoted.
+    // Main gets new commits while production gets what was promoted.
     if (onward.length > 0 && dice.chance(0.4)) groups.push([this.#onMain()]);
     return groups.flatMap((acts, index) => (index === 0 ? acts : [{ kind: "pause", ms: dice.pick(pausesMs) }, ...acts]));
   }
@@ -81,7 +81,7 @@ class Author {
     if (dice.chance(0.15)) return this.#outside();
     // A second fault would hide the rest of the story.
     const isBroken = breaking === undefined && dice.chance(0.25);
-    // Bumps prefer the app of the last change, so that they often meet.
+    // Bumps prefer the app of the last change, so that they often overlap.
     if (this.#mayEdit && dice.chance(0.35))
       return this.#bump(dice.pick([...apps, ...open.slice(-1).map((it) => it.app)]), isBroken);
     return this.#change(isBroken);

@@ -3,7 +3,7 @@ import { treeOfFiles } from "../../../simulator/world/fleet-tree-of-files.ts";
 import type { Files } from "../../../simulator/world/git-repository.ts";
 import { apps, type Folder } from "./story.ts";
 
-/** The files of a story's repository, and what the clusters make of them. */
+/** The files of a story's repository, and how they behave on the clusters. */
 
 /** The lines of a tree, each as `<path> <line>`. No file has a line twice. */
 export type Markers = ReadonlySet<string>;
@@ -27,7 +27,7 @@ export function pathOf(folder: Folder, name: string): string {
   return `${folder}/${name}.${folder === "docs" ? "md" : "yaml"}`;
 }
 
-/** Only the last line can be broken, so an undo of that line mends the file. */
+/** Only the last line can be broken, so an undo of that line fixes the file. */
 export function manifest(name: string, lastLine = `uses: ${name}`): string {
   return `kind: ConfigMap\nname: ${name}\n${lastLine}\n`;
 }

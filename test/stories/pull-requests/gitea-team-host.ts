@@ -5,7 +5,7 @@ import { GiteaRepository } from "../../e2e/servers/gitea/gitea-repository.ts";
 import type { RealGitea } from "../../e2e/servers/gitea/real-gitea.ts";
 import type { Status, TeamHost } from "./team-host.ts";
 
-/** Makes acme/<name> on the real Gitea. */
+/** Creates acme/<name> on the real Gitea. */
 export async function giteaTeamHost(gitea: RealGitea, name: string, files: Files): Promise<TeamHost> {
   const repository = await GiteaRepository.create(gitea, name, files);
   await repository.call("PATCH", "", { has_pull_requests: true, allow_fast_forward_only_merge: true });
@@ -29,7 +29,7 @@ export async function giteaTeamHost(gitea: RealGitea, name: string, files: Files
     },
     async merge(number, method) {
       const body = { Do: method === "fast-forward" ? "fast-forward-only" : method };
-      // Gitea refuses while it looks for conflicts.
+      // Gitea rejects the merge while it checks for conflicts.
       await until(
         `Gitea merges #${number}`,
         async () => (await repository.call("POST", `/pulls/${number}/merge`, body)) === null,
@@ -58,7 +58,7 @@ export async function giteaTeamHost(gitea: RealGitea, name: string, files: Files
   };
 }
 
-/** Operations, Revert on a commit's page, with the message that the form proposes. The API has no such request. */
+/** Uses Operations > Revert on a commit's page, with the message that the form proposes. The API has no such request. */
 async function pressRevert(
   browser: Browser,
   { name, sha, branch, isNew }: { name: string; sha: string; branch: string; isNew: boolean },

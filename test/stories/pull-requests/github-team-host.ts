@@ -4,7 +4,7 @@ import { revertEach, type Status, type TeamHost } from "./team-host.ts";
 
 export const gitHubToken = "signalman-token";
 
-/** Makes acme/<name> on a simulated GitHub that is served at `apiUrl`. */
+/** Creates acme/<name> on a simulated GitHub that is served at `apiUrl`. */
 export async function gitHubTeamHost(
   { world, apiUrl }: { readonly world: GitHubWorld; readonly apiUrl: string },
   name: string,
@@ -26,7 +26,7 @@ export async function gitHubTeamHost(
       (await repository.openPullRequest({ title, body, branch: from, base: into })).number,
     async merge(number, method) {
       if (method !== "fast-forward") return void (await repository.mergePullRequest(number, method));
-      // GitHub has no button for it. It calls a pull request merged once its head is pushed to its base.
+      // GitHub has no button for it. It marks a pull request as merged once its head is pushed to its base.
       const request = repository.pullRequest(number);
       const broughtIn = new Set(await git.range(git.head(request.baseBranch) ?? "", request.headSha));
       await git.forcePush(request.baseBranch, request.headSha);

@@ -8,15 +8,15 @@ import { playVirtually, simulatedHosts } from "./play-virtually.ts";
 import { expectSoundStory } from "./sound-story.ts";
 import { timedStories } from "./timed-stories.ts";
 
-// histories.test.ts plays the fixed stories on GitHub with `scope: apps`.
+// histories.test.ts runs the fixed stories on GitHub with `scope: apps`.
 test.each(Object.entries({ ...knownStories, ...furtherStories }))(
-  "with `scope: gitRepo`, every pull request on GitLab is told what the files say in the story %s",
+  "with `scope: gitRepo`, the report for every pull request on GitLab matches the files in the story %s",
   (name, story) => expectSoundStory("gitlab", { name, story: { ...story, scope: "gitRepo" } }),
 );
 
-// GitLab shows no status on a head, so the night plays all of them on GitHub too.
+// GitLab shows no status on a head, so the nightly run tests all of them on GitHub too.
 test.each(Object.entries({ ...timedStories, ...(isNight && { ...knownStories, ...furtherStories }) }))(
-  "with `scope: gitRepo`, every pull request on GitHub is told what the files say in the story %s",
+  "with `scope: gitRepo`, the report for every pull request on GitHub matches the files in the story %s",
   (name, story) => expectSoundStory("github", { name, story: { ...story, scope: "gitRepo" } }),
 );
 

@@ -5,7 +5,7 @@ import type { HostName } from "./story.ts";
 
 const minuteMs = 60_000;
 
-/** Each kind of request with which a host is asked about history. Without those marked `true`, no pull request can be named. */
+/** Each kind of request that queries a host's history. Without those marked `true`, no pull request can be identified. */
 const questions: Readonly<Record<HostName, readonly (readonly [name: string, request: RegExp, isNeeded: boolean])[]>> = {
   github: [
     ["the commits of a range", /compare.*per_page=100/, false],
@@ -37,7 +37,7 @@ async function start(host: StartHost): Promise<TroubledHost> {
   return world;
 }
 
-/** Returns the requests that were refused. */
+/** Returns the requests that were rejected. */
 function fail(world: TroubledHost, request: RegExp, { status = 502, forMs = Infinity } = {}): readonly string[] {
   const refused: string[] = [];
   world.stage.front = async ({ url, body }, pass) => {
@@ -130,7 +130,7 @@ function testFailingQuestions(name: HostName, host: StartHost): void {
   });
 }
 
-/** For a while, the host has the commits and names no pull request. */
+/** For a while, the host has the commits but returns no pull request for them. */
 function lag(world: TroubledHost, forMs: number): void {
   world.stage.front = async ({ url }, pass) => {
     const answer = await pass();

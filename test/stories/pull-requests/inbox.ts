@@ -1,4 +1,4 @@
-/** What a receiver of webhooks keeps. Delivery is at least once, so it takes each `webhook-id` once, as the docs advise. */
+/** What a webhook receiver stores. Delivery is at least once, so it accepts each `webhook-id` once, as the docs advise. */
 export class Inbox {
   readonly bodies: string[] = [];
   readonly #ids = new Set<string>();

@@ -7,7 +7,7 @@ import { playVirtually, simulatedHosts } from "./play-virtually.ts";
 import type { GitRepoRecord, Rest, Said } from "./record.ts";
 import type { Story } from "./story.ts";
 
-// The stories give only the files and what ran. All that is said comes from the tables below, and nothing from the product.
+// The stories provide only the files and what ran. All reports come from the tables below, and none from the product.
 
 const released: Story = {
   ...trunk,
@@ -43,11 +43,11 @@ const promoted: Story = {
   ],
 };
 
-/** What one pull request reads after a round. */
+/** What one pull request shows after a round. */
 interface Told extends Said {
   /** The round's webhook, which lists it. */
   readonly event?: string | undefined;
-  /** Further facts of the rest. */
+  /** Additional facts about the steady state. */
   readonly rest?: Partial<Rest>;
 }
 
@@ -66,7 +66,7 @@ const fails = (words: string): Told => ({ ...row(words), onHead: sharedFailure, 
 const deployed = passes("✅ Deployed");
 const failed = { ...fails("❌ Failed (in one rollout with #2)"), event: "GitRepoFailed" };
 
-/** The right words, by pull request, GitRepo and round. They stay until the next. */
+/** The correct reports, by pull request, GitRepo and round. Each applies until the next one. */
 const right = {
   "good in cart": { 1: deployed },
   "good in pay": {},
@@ -94,7 +94,7 @@ beforeAll(async () => {
   for (const story of [released, promoted]) plays.push(await playVirtually(story, 1, simulatedHosts.github, false));
 });
 
-/** A record up to a round, in which one pull request reads the right words, with a change in that round. */
+/** A record up to a round, in which one pull request has the correct reports, with an alteration in that round. */
 function recordOf(whose: Whose, round: number, wrong: Partial<Told> = {}): GitRepoRecord {
   const [name = "", gitRepo] = whose.split(" in ");
   const records = plays.flatMap((played) => played.records);

@@ -9,8 +9,8 @@ import { untold } from "./untold.ts";
 import { green, isAfter, isChangedSince, namedIn, quoted, says, shown, wordOf } from "./words.ts";
 
 /**
- * Holds what Signalman said against the files: a pull request runs in a GitRepo as far as its lines are in the tree that runs
- * there. It reads no commit's message, and imports nothing from the product.
+ * Compares what Signalman reported with the files: a pull request runs in a GitRepo to the extent that its lines are in the tree
+ * that runs there. It reads no commit message, and imports nothing from the product.
  */
 
 export interface Finding {
@@ -18,7 +18,7 @@ export interface Finding {
   readonly text: string;
 }
 
-/** Judges the last rest of the record. */
+/** Checks the last steady state of the record. */
 export function judge(record: GitRepoRecord): readonly Finding[] {
   const ofRequests = record.merged.flatMap((request) => {
     const said = record.rests.at(-1)!.said.get(request.name);
@@ -32,17 +32,17 @@ export function judge(record: GitRepoRecord): readonly Finding[] {
   return [...ofRequests, ...[...rolledBack(record)].map(([rule, text]) => ({ rule, text: `${record.name}: ${text}` }))];
 }
 
-/** Begins the text of each finding about that pull request. */
+/** The prefix of each finding about that pull request. */
 export function headingOf(record: GitRepoRecord, request: Merged): string {
   return `#${request.number} ${request.name} in ${record.name}: `;
 }
 
-/** How many pull requests were told "Not confirmed" at some rest. That is seldom a finding, but it should be rare. */
+/** How many pull requests showed "Not confirmed" in some steady state. That is seldom a finding, but it should be rare. */
 export function countDoubts({ merged, rests }: GitRepoRecord): number {
   return merged.filter(({ name }) => rests.some((it) => says(it.said.get(name)?.rows ?? [], "unconfirmed"))).length;
 }
 
-/** A success that a commit has earned stays. But it must have earned it. */
+/** A commit keeps a justified success, but must not get a success before it has run. */
 function* premature(it: Case): Complaints {
   const { onOwnHead, onCommit, exitCode, rows, touches, request, record } = it;
   if (says(rows, "rewritten")) yield ["rollback", `nobody rewrote history, but ${shown(rows)}`];
@@ -50,7 +50,7 @@ function* premature(it: Case): Complaints {
   const isDropped = request.kind === "stacked" && onOwnHead?.description.startsWith("No changes") === true;
   if (onOwnHead?.state === "success" && !isDropped) yield ["false green", `it never ran, but its head has ${quoted(onOwnHead)}`];
   if (!touches && says(rows, ...green)) yield ["false green", `it never arrived, but ${shown(rows)}`];
-  // A fast-forward ends with another pull request's commit, which has only one status. That one's case judges it.
+  // A fast-forward ends with another pull request's commit, which has only one status. That pull request's case checks it.
   const isOthers = (other: Merged) =>
     other.kind !== "promote" && other.number !== 0 && other.commit === request.commit && isTouching(record, other);
   if (request.kind === "promote" && record.merged.some(isOthers)) return;
@@ -58,9 +58,12 @@ function* premature(it: Case): Complaints {
   if (exitCode === 0) yield ["false green", "it never ran, but wait exits 0"];
 }
 
-/** "Deployed" is a past fact. Once its lines are gone it says "later changed", and after its exact inverse not even that. */
+/**
+ * "Deployed" describes the past. Once the lines are gone, the row must show "later changed". After an exact inverse, not even
+ * that is allowed.
+ */
 function* untrue({ running, hasRun, passesInPart, hasFailed, hasInverse, contentIn, rows, now, request }: Case): Complaints {
-  // A stack whose carrier left this part out has changed nothing by it.
+  // A part of a stack has changed nothing if the pull request that carries the stack dropped it.
   const claims = request.kind === "stacked" && !hasRun ? green.filter((it) => it !== "unchanged") : green;
   if ((running === "gone" && (hasInverse || !isChangedSince(rows))) || !(hasRun || passesInPart)) {
     const truth = hasFailed && running === "part" ? "it failed, and not all of its lines are left" : "it does not run";
@@ -72,7 +75,7 @@ function* untrue({ running, hasRun, passesInPart, hasFailed, hasInverse, content
   }
 }
 
-/** A change that runs is not called anything else, and one that is gone says so. */
+/** A change that runs must be reported as running, and one that is gone must be reported as gone. */
 function* denied(it: Case): Complaints {
   const { rows, wanted, running, hasArrived, isHealthy } = it;
   if (!hasArrived || rows.length === 0) return;
@@ -84,7 +87,7 @@ function* denied(it: Case): Complaints {
   } else if (wanted === "whole") {
     if (!says(rows, ...green)) yield ["false red", `it runs, but ${shown(rows)}`];
   } else if (wanted === "gone") {
-    // Other rules speak of a green row.
+    // Other rules check a green row.
     if (!says(rows, ...green, "reverted", "rolledBack")) yield ["revert", `none of its lines is left, but ${shown(rows)}`];
   } else if (says(rows, "reverted")) {
     // A change that was gone stays "Reverted" until it is whole again.
@@ -96,7 +99,7 @@ function* denied(it: Case): Complaints {
 
 function* repeated({ rows, now, request, record, owedSince, contentIn, wanted }: Case): Complaints {
   if (rows.filter((it) => !it.words.includes("(as ")).length > 1) yield ["twice", shown(rows)];
-  // Since the last success it may have gone and come back, or become whole again. Both are news.
+  // Since the last success, it may have been removed and restored, or become complete again. Both are reported again.
   const lastSuccess = record.rests.slice(0, -1).findLastIndex((it) => !isBroken(it.wanted.markers));
   const trees = [record.rests[lastSuccess]!.wanted, ...record.rests.slice(lastSuccess + 1).flatMap((it) => it.offered)];
   const contents = new Set(trees.filter((it) => it.arrived.has(request.name)).map(contentIn));
@@ -106,7 +109,7 @@ function* repeated({ rows, now, request, record, owedSince, contentIn, wanted }:
     yield ["twice", "it was deployed once, but GitRepoReady has listed it again"];
 }
 
-/** A sound change may fail together with a broken one, but then the words name the other. */
+/** A valid change may fail together with a broken one, but then the text names the broken one. */
 function* blamed({ breaks, rows, onOwnHead }: Case): Complaints {
   if (breaks) return;
   if (rows.some((it) => wordOf(it) === "failed" && !isShared(it.words)))
@@ -114,7 +117,7 @@ function* blamed({ breaks, rows, onOwnHead }: Case): Complaints {
   if (isPlainFailure(onOwnHead)) yield ["blame", `its change is sound, but its head has ${quoted(onOwnHead)}`];
 }
 
-/** Each green word has a meaning of its own, and a row has no other words than those of the manual. */
+/** Each green status has its own meaning, and a row has only the statuses in the manual. */
 function* misworded(it: Case): Complaints {
   const { rows, record, request, before } = it;
   const former = before.said.get(request.name)?.rows ?? [];
@@ -123,12 +126,12 @@ function* misworded(it: Case): Complaints {
   if (isChangedSince(rows) && it.isHealthy && it.wanted === "whole") yield ["wrong word", `it is whole, but ${shown(rows)}`];
   if (says(rows, "other")) yield ["wrong word", `${shown(rows)}, which no row should say here`];
 
-  // A pin can end a failure without any merge that could be named.
+  // A pin can resolve a failure without any merge that could be named.
   const hasRecovered = says(former, "failed") && it.hasRun && record.branch !== "";
   if (hasRecovered && says(rows, "deployed") && !isAfter(rows)) yield ["wrong word", `it had failed, but ${shown(rows)}`];
 }
 
-/** Whether the rows take back a success that the `former` rows had reported as final, although the change has stayed. */
+/** Whether the rows withdraw a success that the `former` rows had reported as final, although the change has stayed. */
 function revisesSuccess(it: Case, former: readonly Row[]): boolean {
   const { rows, request, before, now, contentIn } = it;
   const hadPassedInPart = says(former, "replaced") && !isReplacedAfterFailure(before.said.get(request.name));
@@ -141,15 +144,15 @@ function revisesSuccess(it: Case, former: readonly Row[]): boolean {
   return wasFinal && it.hasStayed && isRevised;
 }
 
-/** Whoever a row names has done what it says. */
+/** A pull request that a row names must have done what the row states. */
 function* misnamed({ rows, record, request }: Case): Complaints {
   for (const row of rows) {
     const others = namedIn(row, record.merged)?.filter((it) => it !== request);
     if (others === undefined) continue;
     if (says([row], "reverted", "replaced") || isChangedSince([row])) {
-      // A pushed revert has no number, so the promotion that brought it may stand for it.
+      // A pushed revert has no number, so the promotion that brought it may be named instead.
       const isPushed = record.merged.some((it) => it.number === 0 && isAbout(it, request));
-      // The pull request that carries a stack can drop a part of it, which its own difference does not show.
+      // The pull request that carries a stack can drop a part of it, which its own diff does not show.
       const isCarrier = (it: Merged) =>
         (it.kind === "promote" && isPushed) || (request.kind === "stacked" && it.commit === request.commit);
       if (!others.some((it) => isAbout(it, request) || isCarrier(it)))
@@ -186,7 +189,9 @@ function* uninvolved(it: Case): Complaints {
   }
 }
 
-/** Any app could read a shared file. So nothing clears its pull request in a round in which the GitRepo changed or failed. */
+/**
+ * Any app could read a shared file. So its pull request cannot be ruled out in a round in which the GitRepo changed or failed.
+ */
 function mayMatter(record: GitRepoRecord, request: Merged): boolean {
   const [{ rests }, { adds, removes }] = [record, request];
   const hasSharedFile = [...adds, ...removes].some((it) => pathIn(it).startsWith(`${sharedFolder}/`));
@@ -202,7 +207,7 @@ function mayMatter(record: GitRepoRecord, request: Merged): boolean {
 /** A pin that returns to a commit that ran before is a rollback, on whichever branch that commit is. */
 function* rolledBack({ rests }: GitRepoRecord): Complaints {
   const [before, now] = rests.slice(-2) as [Rest, Rest];
-  // A release that was itself taken back is no older than those after it: to try it again is no rollback.
+  // A release that was itself rolled back is no older than those deployed after it, so retrying it is not a rollback.
   const last = rests.slice(0, -1).findLastIndex((it) => it.commit === now.commit);
   const firstOf = (rest: Rest | undefined) => rests.findIndex((it) => it.commit === rest?.commit);
   const ranBefore = last !== -1 && firstOf(rests[last + 1]) > firstOf(now);

@@ -13,7 +13,7 @@ interface KnownFault {
   readonly story: Story;
   /** Set if only GitLab shows it. */
   readonly host?: "gitlab";
-  /** Set if only this scope of the statuses shows it. Its story is played under both. */
+  /** Set if only this scope of the statuses shows it. Its story runs with both scopes. */
   readonly onlyScope?: Scope;
   /** Matches the "RULE: TEXT" of its findings. */
   readonly finding: RegExp;

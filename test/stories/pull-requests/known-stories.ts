@@ -14,7 +14,7 @@ import {
 } from "./acts.ts";
 import { type Story, sharedFolder } from "./story.ts";
 
-/** Short stories that are played on every host, also on the real Gitea. Each has shown a fault. */
+/** Short stories that run on every host, including the real Gitea. Each has revealed a fault. */
 export const knownStories: Readonly<Record<string, Story>> = {
   // The first Job clones the second merge, whose own rollout then changes nothing.
   "close-merges": {
@@ -63,7 +63,8 @@ export const knownStories: Readonly<Record<string, Story>> = {
       [mend("broken-cart", "cart", "merge"), bump("sound", "pay", "squash")],
     ],
   },
-  // The first bump is overwritten before it can run. The second is reverted by the button, with more words than it proposes.
+  // The first bump is overwritten before it can run. The second is reverted with the button, and text is added to the proposed
+  // message.
   "two-bumps": {
     ...trunk,
     rounds: [[bump("one", "cart", "squash"), bump("two", "cart", "merge")], [revert("two", "button, with a reason", "squash")]],
@@ -82,7 +83,7 @@ export const knownStories: Readonly<Record<string, Story>> = {
   stacks: { ...trunk, rounds: [[stack("squashed", "cart", "squash"), stack("rebased", "pay", "rebase")]] },
 };
 
-/** These are played only on the simulated hosts, where a story costs less. */
+/** These run only on the simulated hosts, where a story costs less. */
 export const furtherStories: Readonly<Record<string, Story>> = {
   "other-app": {
     ...trunk,
@@ -147,7 +148,7 @@ export const furtherStories: Readonly<Record<string, Story>> = {
       [change("one", "pay", "squash"), bump("sound", "cart", "push")],
     ],
   },
-  // After a squashed promotion, git no longer knows that production has a change. So the next promotion does not bring its revert.
+  // After a squashed promotion, git has no record that production has a change. So the next promotion does not bring its revert.
   "revert-lost-in-a-squashed-promotion": {
     ...trunk,
     flow: "promotion",
@@ -165,7 +166,7 @@ export const furtherStories: Readonly<Record<string, Story>> = {
       [revert("fix", "hand", "squash"), bump("next", "pay", "squash")],
     ],
   },
-  // A cherry-pick ran whole, and then the pin moves to a branch that has a part of its lines from the original.
+  // A cherry-pick ran completely, and then the pin moves to a branch that has a part of its lines from the original.
   "backport-left-in-part": {
     ...trunk,
     flow: "release",
@@ -188,7 +189,7 @@ export const furtherStories: Readonly<Record<string, Story>> = {
       [{ kind: "pin", tag: "v3.0.0" }],
     ],
   },
-  // The old image is missing for the second bump's sake, so nothing of the first is left.
+  // The old image is missing because of the second bump, so nothing of the first bump remains.
   "reverted-and-bumped-again": {
     ...trunk,
     flow: "promotion",
@@ -208,7 +209,7 @@ export const furtherStories: Readonly<Record<string, Story>> = {
     unchanged: "report",
     rounds: [[change("one", "cart", "squash"), revert("one", "hand", "squash")]],
   },
-  // So do the revert of a broken change and the revert of that. Neither has run.
+  // The revert of a broken change and the revert of that revert also come in one poll. Neither has run.
   "restored-within-a-poll": {
     ...trunk,
     unchanged: "report",
@@ -217,7 +218,7 @@ export const furtherStories: Readonly<Record<string, Story>> = {
       [revert("broken-cart", "git", "squash"), revert("undo-broken-cart", "git", "squash")],
     ],
   },
-  // A promotion carries a revert, and the push that took it back. That revert never runs in production.
+  // A promotion carries a revert, and the push that undid it. That revert never runs in production.
   "revert-undone-by-a-promoted-push": {
     ...trunk,
     flow: "promotion",
@@ -227,7 +228,7 @@ export const furtherStories: Readonly<Record<string, Story>> = {
       [revert("one", "hand", "squash"), revert("undo-one", "git", "push"), change("two", "cart", "squash"), promote("second")],
     ],
   },
-  // The Job for a change of cart clones a newer change of pay. The first is undone, which is nothing to pay.
+  // The Job for a change of cart clones a newer change of pay. The first is undone, which does not affect pay.
   "reverted-in-another-app": {
     ...trunk,
     webhookMs: 1_500,

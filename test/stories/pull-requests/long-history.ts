@@ -8,7 +8,7 @@ import type { TeamHost } from "./team-host.ts";
 import { VirtualStage } from "./virtual-stage.ts";
 
 export interface Cost {
-  /** The method and the path of each request to the git host. */
+  /** The method and path of each request to the git host. */
   readonly requests: readonly string[];
   /** See `AncestryCache.visitedCount`. */
   readonly visited: number;

@@ -17,15 +17,15 @@ interface Event {
 export interface Moment {
   readonly stage: VirtualStage;
   readonly team: Team;
-  /** The tag that pinned GitRepos name. */
+  /** The tag that pinned GitRepos point to. */
   readonly pin: string;
-  /** The commits that each GitRepo has named in this round, by its name. The last is the current one. */
+  /** The commits that each GitRepo has pointed to in this round, by GitRepo name. The last is the current one. */
   readonly offered: ReadonlyMap<string, readonly string[]>;
-  /** So many webhooks belong to earlier rounds. */
+  /** The number of webhooks from earlier rounds. */
   readonly webhooksBefore: number;
 }
 
-/** Reads the files that run, and all that Signalman has said. One instance serves one moment. */
+/** Reads the deployed files and everything that Signalman has reported. An instance is valid for one point in time. */
 export class Observer {
   readonly #moment: Moment;
   readonly #comments = new Map<number, readonly string[]>();
@@ -92,7 +92,9 @@ export class Observer {
     return statuses.get(`fleet/${namespace}/${name}`);
   }
 
-  /** Runs the verb, and stops it at its first words: everything is at rest, so it would find nothing else later. */
+  /**
+   * Runs `waitCommand` and aborts it at its first output. Everything has settled, so waiting longer would not change the result.
+   */
   async #wait({ name, branch }: StoryGitRepo, commit: string): Promise<number> {
     const { team, pin } = this.#moment;
     const { name: host, fullName, apiUrl, token } = team.host;

@@ -10,7 +10,7 @@ import type { Story } from "./story.ts";
 import type { TeamHost } from "./team-host.ts";
 import { VirtualStage } from "./virtual-stage.ts";
 
-/** Makes a repository with `firstFiles`. */
+/** Creates a repository with `firstFiles`. */
 export type StartHost = (now: () => number) => Promise<TeamHost>;
 
 export const simulatedHosts: Readonly<Record<"github" | "gitlab", StartHost>> = {
@@ -24,7 +24,7 @@ export const simulatedHosts: Readonly<Record<"github" | "gitlab", StartHost>> = 
   gitlab: (now) => gitLabTeamHost(now, "shop", firstFiles),
 };
 
-/** Plays a story under the virtual clock. `seed` decides how long Fleet takes for each step. */
+/** Runs a story under the virtual clock. `seed` determines how long Fleet takes for each step. */
 export async function playVirtually(story: Story, seed: number, startHost: StartHost, isJudged = true): Promise<Played> {
   const clock = new VirtualClock(Date.UTC(2026, 10, 23, 12));
   const host = await startHost(() => clock.now());

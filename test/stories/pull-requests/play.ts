@@ -17,7 +17,7 @@ export interface Played {
   readonly requests: readonly number[];
 }
 
-/** Plays a story on a stage, and judges it after each round. Ends with the first round that has a finding. */
+/** Runs a story on a stage, and checks it after each round. Stops at the first round that has a finding. */
 export async function play(story: Story, setting: Setting): Promise<Played> {
   const performance = new Performance(story, setting);
   let records = await performance.begin();
@@ -33,7 +33,7 @@ export async function play(story: Story, setting: Setting): Promise<Played> {
   return { story, records, findings: [], requests };
 }
 
-/** The story, the commits and the findings; nothing if there is no finding. */
+/** Formats the story, the commits and the findings. Empty if there is no finding. */
 export function complaintLines({ story, records, findings }: Played): readonly string[] {
   if (findings.length === 0) return [];
   const commits = (records[0]?.merged ?? []).map(
@@ -45,7 +45,7 @@ export function complaintLines({ story, records, findings }: Played): readonly s
 interface Setting {
   readonly stage: VirtualStage;
   readonly host: TeamHost;
-  /** With false, the story is only recorded, and so played to its end. */
+  /** If false, the story is only recorded, so it runs to its end. */
   readonly isJudged?: boolean;
 }
 
@@ -70,7 +70,7 @@ class Performance {
     await team.begin(story);
     this.#noteOffers();
     stage.fleet.serve(team);
-    // The Notification comes first, so the first commit is reported, and the story begins when it is.
+    // The Notification is created first, so the first commit is reported. The story begins after that report.
     await stage.notify("team", this.#spec());
     const pollingIntervalMs = story.webhookMs === null ? stage.pollingIntervalMs : neverMs;
     for (const { name, app, branch } of this.#places) {
@@ -160,7 +160,7 @@ class Performance {
   }
 }
 
-/** Whether the clusters run what Fleet wants, or cannot. */
+/** Whether the clusters run the desired commit, or are unable to run it. */
 function hasCaughtUp({ rests }: GitRepoRecord): boolean {
   const { wanted, running } = rests.at(-1)!;
   return isBroken(wanted.markers) || areSame(wanted.markers, running.markers);

@@ -2,13 +2,13 @@ import { tableRows } from "../../../simulator/world/comment-table.ts";
 import type { Markers } from "./files.ts";
 import type { Status } from "./team-host.ts";
 
-/** What the judge gets: the files, and what people and receivers can read. */
+/** The judge's input: the files, and the outputs that people and receivers can read. */
 
 /** A commit, as one GitRepo sees it. */
 export interface Tree {
   /** The lines below the GitRepo's folder. */
   readonly markers: Markers;
-  /** The names of the merges whose commit is this one or one of its ancestors, by git. */
+  /** The names of the merges whose commit is this one or one of its ancestors, according to git. */
   readonly arrived: ReadonlySet<string>;
 }
 
@@ -17,28 +17,30 @@ export interface Merged {
   readonly name: string;
   /** 0 for a push. */
   readonly number: number;
-  /** "stacked": it was merged into another's branch. Its `into`, `commit` and `commits` are that other's. */
+  /**
+   * "stacked": it was merged into another pull request's branch, and has the `into`, `commit` and `commits` of that pull request.
+   */
   readonly kind: "change" | "stacked" | "revert" | "promote" | "pick";
   readonly into: string;
   /** The head that was merged. */
   readonly head: string;
   /** The head of its base branch after the merge. */
   readonly commit: string;
-  /** What that branch gained along its first parents, oldest first. */
+  /** The first-parent commits that the merge added to that branch, oldest first. */
   readonly commits: readonly string[];
   /** The apps that no cluster can apply at `commit`. */
   readonly brokenApps: readonly string[];
   /** The difference between the trees of its base branch before and after the merge. */
   readonly adds: readonly string[];
   readonly removes: readonly string[];
-  /** The change that this is a copy of, and whether git's line about that has survived the merge. */
+  /** The change that this was cherry-picked from, and whether git's cherry-pick line survived the merge. */
   readonly original?: { readonly name: string; readonly isNamed: boolean };
 }
 
 export interface Row {
-  /** The cell "State". */
+  /** The text of the "State" cell. */
   readonly words: string;
-  /** It stands among the GitRepos that were not changed. */
+  /** The row is listed among the unchanged GitRepos. */
   readonly isFolded: boolean;
 }
 
@@ -46,7 +48,7 @@ export interface Said {
   readonly rows: readonly Row[];
   readonly onHead?: Status | undefined;
   readonly onCommit?: Status | undefined;
-  /** The exit code of `wait` for the commit, if it was asked. */
+  /** The exit code of `wait` for the commit, if `wait` was run. */
   readonly exitCode?: number | undefined;
 }
 
@@ -57,21 +59,23 @@ export interface Webhook {
   readonly pullRequests: readonly number[];
 }
 
-/** One GitRepo, when everything has come to rest. */
+/** The state of one GitRepo after everything has settled. */
 export interface Rest {
-  /** The commit that its branch or pin names, and its tree. */
+  /** The commit that its branch or pin points to, and its tree. */
   readonly commit: string;
   readonly wanted: Tree;
-  /** What its branch or pin named after each act of the round. Fleet may have seen any of these. */
+  /** What its branch or pin pointed to after each act of the round. Fleet may have seen any of these. */
   readonly offered: readonly Tree[];
   /** What the clusters run, and all that they have run so far, oldest first. */
   readonly running: Tree;
   readonly ran: readonly Tree[];
-  /** Set if the round moved the pin to a commit that does not descend from the former one: the status of the former. */
+  /**
+   * Set if the round moved the pin to a commit that does not descend from the previous one. Holds the previous commit's status.
+   */
   readonly left?: { readonly status: Status | undefined } | undefined;
   /** By the name of the merge. */
   readonly said: ReadonlyMap<string, Said>;
-  /** Those of this round. */
+  /** The webhooks of this round. */
   readonly webhooks: readonly Webhook[];
 }
 
@@ -83,7 +87,7 @@ export interface GitRepoRecord {
   /** GitLab gets no statuses on heads. */
   readonly hasHeadStatuses: boolean;
   readonly merged: readonly Merged[];
-  /** The first is from before the story. The last one is judged. */
+  /** The first is from before the story. The last is the one to check. */
   readonly rests: readonly Rest[];
 }
 

@@ -11,7 +11,7 @@ async function start(host: "github" | "gitlab", unchanged: "skip" | "report"): P
   return history;
 }
 
-/** Merge commits and squashes, in turns. */
+/** Alternates between merge commits and squashes. */
 async function merge(history: LongHistory, count: number): Promise<readonly Cost[]> {
   const costs: Cost[] = [];
   for (let index = 0; index < count; index += 1) costs.push(await history.merge(index % 2 === 0 ? "merge" : "squash"));
@@ -22,7 +22,7 @@ const mostRequests = (costs: readonly Cost[]) => Math.max(...costs.map((it) => i
 const visited = (costs: readonly Cost[]) => costs.reduce((sum, it) => sum + it.visited, 0);
 const comparisons = ({ requests }: Cost) => requests.filter((it) => it.includes("/compare/")).length;
 
-test("the last of 160 pull requests cost what the first did, a restart asks no past, and a rollback still reaches it", async () => {
+test("the last of 160 pull requests cost as much as the first, a restart skips old history, and a rollback finds it", async () => {
   const history = await start("github", "skip");
   const before = await merge(history, 128);
   const restart = await history.restart();
@@ -30,21 +30,22 @@ test("the last of 160 pull requests cost what the first did, a restart asks no p
   // The first merges have no earlier commits to look at.
   const first = before.slice(4, 36);
 
-  // Now and then a routine look at the branch's head falls into a merge's minute, or a new process asks for its own login.
+  // Sometimes a periodic check of the branch's head falls within a merge's minute, or a new process looks up its own login.
   expect(mostRequests([...before.slice(1), ...last])).toBeLessThanOrEqual(13);
   expect(performance).toMatch(/^\| GitHub \| 11 to 13 \|/m);
   expect(new Set([...first, ...last].map(comparisons))).toEqual(new Set([1]));
   expect(visited(before.slice(-32))).toBeLessThanOrEqual(1.05 * visited(first));
   expect(visited(last)).toBeLessThanOrEqual(1.05 * visited(first));
   expect(visited(first) / first.length).toBeLessThanOrEqual(200);
-  // Three GitRepos were not changed by the last commit, and may not have stored it. Each compares, and reads its range again.
+  // The last commit did not change three of the GitRepos, so they may not have stored it. Each repeats the comparison and reads
+  // its range again.
   expect(restart.requests.length).toBeLessThanOrEqual(3 * (1 + 4));
   expect(restart.visited).toBeLessThanOrEqual(100);
 
   expect(await history.rollBack(120)).toEqual(Array(30).fill(expect.stringMatching(/^Rolled back to/)));
 });
 
-test("with `unchanged: report` the other GitRepos add no comparison, and a restart asks nothing", async () => {
+test("with `unchanged: report` the other GitRepos add no comparison, and a restart makes no requests", async () => {
   const history = await start("github", "report");
   const costs = await merge(history, 12);
   expect(mostRequests(costs)).toBeLessThanOrEqual(23);

@@ -2,7 +2,7 @@ import { knownFaultOf } from "./known-faults.ts";
 import type { Played } from "./play.ts";
 import type { Story } from "./story.ts";
 
-/** Leaves out one act after another, as long as a finding of the first one's kind is left. */
+/** Removes acts one at a time, as long as a finding of the same kind as the first remains. */
 export async function shrink(played: Played, playAgain: (story: Story) => Promise<Played>): Promise<Played> {
   const [kind] = kindsIn(played);
   let shortest = played;
@@ -10,7 +10,7 @@ export async function shrink(played: Played, playAgain: (story: Story) => Promis
     const left = shortest.story.rounds.flat()[index];
     if (left === undefined) continue;
     const rounds = shortest.story.rounds.map((acts) => acts.filter((it) => it !== left)).filter((acts) => acts.length > 0);
-    // A story cannot be played without an act that a later one names.
+    // A story cannot run without an act that a later act refers to.
     const shorter = await playAgain({ ...shortest.story, rounds }).catch(() => null);
     if (shorter !== null && kindsIn(shorter).includes(kind!)) shortest = shorter;
   }

@@ -11,6 +11,6 @@ export async function expectSoundStory(
 ): Promise<void> {
   const played = await playVirtually(story, 1, simulatedHosts[host]);
   expect(complaintLines(played).join("\n")).toBe("");
-  // A doubt would pass the judge, and leave the story without its point.
+  // An unconfirmed result would pass the judge, but the story would no longer test what it is meant to.
   expect(name in knownStories ? countsOf(played).doubts : 0).toBe(0);
 }

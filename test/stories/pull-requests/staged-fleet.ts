@@ -5,12 +5,12 @@ import type { Team } from "./team.ts";
 export const namespace = "fleet-default";
 export const clusters = ["c1", "c2"] as const;
 
-/** Stands for `disablePolling`: the simulated Fleet then polls only when a GitRepo is created or changed, as the real one does. */
+/** Simulates `disablePolling`: the simulated Fleet then polls only when a GitRepo is created or changed, as the real one does. */
 export const neverMs = 86_400_000;
 
 type Served = Pick<Team, "host" | "heads" | "tags" | "trees">;
 
-/** A Fleet that fetches from teams, and remembers each commit whose files a cluster ran. */
+/** A Fleet that fetches from the teams' repositories, and records each commit whose files a cluster ran. */
 export class StagedFleet extends Fleet {
   readonly #teams: Map<string, Served>;
   readonly #ran = new Map<string, Set<string>>();

@@ -2,41 +2,52 @@ import { below, faultsIn, isBroken, type Markers, pathIn } from "./files.ts";
 import { areSame, type GitRepoRecord, type Merged, type Rest, type Tree } from "./record.ts";
 
 /**
- * How much of a change a tree has. whole: every line that it added, and none that it removed · gone: the opposite, or the tree is
- * from before it · part: anything else, as after a later change of the same line.
+ * How much of a change a tree contains.
+ * - whole: every line that the change added, and none that it removed
+ * - gone: the opposite, or the tree is older than the change
+ * - part: anything else, for example after a later change of the same line
  */
 export type Content = "whole" | "part" | "gone";
 
-/** What the files say of one pull request in one GitRepo. */
+/** The state of one pull request in one GitRepo, derived from the files. */
 export interface Standing {
   /** It added or removed a line below the GitRepo's folder. */
   readonly touches: boolean;
-  /** Its own commit is in the one that Fleet wants. */
+  /** Fleet's desired commit contains the pull request's own commit. */
   readonly hasArrived: boolean;
   readonly contentIn: (tree: Tree) => Content;
-  /** Of the tree that Fleet wants, and of the one that runs. */
+  /** Its content in Fleet's desired tree, and in the running tree. */
   readonly wanted: Content;
   readonly running: Content;
-  /** The clusters have run a tree with all of it, or one with only a part, if only for a moment. Without lines here, to arrive is enough. */
+  /**
+   * The clusters have run, at least briefly, a tree with all of it (or with only a part). If it has no lines in this GitRepo, its
+   * arrival is enough.
+   */
   readonly hasRun: boolean;
   readonly hasRunInPart: boolean;
-  /** It ran whole at a rest, and has not been taken away since. */
+  /** All of it was running at a rest, and it has not been removed since. */
   readonly staysDeployed: boolean;
-  /** Its commit, and at least a part of it, were there before the last round and all through it. */
+  /** Its commit and at least part of its content were present before and throughout the last round. */
   readonly hasStayed: boolean;
-  /** Fleet may have seen it gone since the last rest at which it was whole. */
+  /** Fleet may have seen a tree without it since the last rest at which it was whole. */
   readonly wasGone: boolean;
   /** Fleet may have seen it in a broken tree. */
   readonly mayHaveFailed: boolean;
-  /** The last change of its lines is one pull request or one commit, which takes them all back and does nothing else here. */
+  /**
+   * The last change to its lines is a single pull request or commit that reverts them all and changes nothing else in this
+   * GitRepo.
+   */
   readonly hasInverse: boolean;
   /** It adds a line that no cluster can apply. */
   readonly breaks: boolean;
-  /** The index of the rest since which it has been wanted, if its arrival changed the files here. Then it must be told. */
+  /**
+   * The index of the rest since which it has been in the desired tree, if its arrival changed this GitRepo's files. It must then
+   * be reported.
+   */
   readonly owedSince: number | null;
-  /** A cherry-pick brought its change. Only the comment says so. */
+  /** A cherry-pick brought its change. Only the comment reports that. */
   readonly isOwedAsCopy: boolean;
-  /** It came by itself, is whole, and nobody has touched its files again. Nothing can be in doubt. */
+  /** It arrived on its own, is whole, and its files have not changed since. Its state is unambiguous. */
   readonly isPlain: boolean;
 }
 
@@ -47,7 +58,7 @@ export function standingOf(record: GitRepoRecord, request: Merged): Standing {
   const now = rests.at(-1)!;
   const copies = merged.filter((it) => it.original?.name === request.name);
   const isIn = (tree: Tree) => hasCome(record, request, tree) || copies.some((it) => tree.arrived.has(it.name));
-  // A line that was restored, and then removed by another change, is missing for that change's sake.
+  // If a line was restored and then removed by another change, the removal belongs to that other change.
   const isOwnRemoval = (line: string, tree: Tree) => {
     const removers = laterThan(record, request).filter((it) => it.kind !== "promote" && it.removes.includes(line));
     const last = removers.findLast((it) => hasCome(record, it, tree));
@@ -60,10 +71,10 @@ export function standingOf(record: GitRepoRecord, request: Merged): Standing {
     return hasAny && isIn(tree) ? "part" : "gone";
   };
   const offered = rests.flatMap((it) => it.offered);
-  // Only a change has lines of its own. For the others, the same files can be there without them.
+  // Only a change has lines of its own. For the other kinds, the same files can be present without the merge.
   const isOwn = touches && (request.kind === "change" || request.kind === "stacked");
   const sinceArrival = offered.some(isIn) ? offered.slice(offered.findIndex(isIn)) : [];
-  // Fleet does not deploy the same content again, so a tree has also run if an equal one has.
+  // Fleet does not redeploy the same content, so a tree counts as run if an equal one has run.
   const ran = (isOwn ? offered : sinceArrival).filter((tree) => now.ran.some(isLike(tree)));
   const wasGoneAt = (index: number) => {
     const lastWhole = rests.slice(0, index + 1).findLastIndex((it) => isIn(it.wanted) && isWhole(it.wanted.markers));
@@ -74,13 +85,13 @@ export function standingOf(record: GitRepoRecord, request: Merged): Standing {
       bringers.some((it) => wanted.arrived.has(it.name)) && (isWhole(wanted.markers) || !wasGoneAt(index));
     const before = rests.findLastIndex((it, index) => !isHere(it, index));
     const [was, is] = [rests[before]!.wanted, rests[before + 1]?.wanted];
-    // A promotion is told once. A change of it that is restored later comes with another promotion.
+    // A promotion is reported once. If one of its changes is restored later, it arrives with another promotion.
     const isAgain = request.kind === "promote" && was.arrived.has(request.name);
     return touches && is !== undefined && !isWhole(was.markers) && !areSame(was.markers, is.markers) && !isAgain
       ? before + 1
       : null;
   };
-  // A sound change has run, and its revert came together with the revert of that.
+  // A healthy change has run, and its revert arrived together with the revert of that revert.
   const fromFirstRun = now.ran.slice(now.ran.findIndex((it) => isWhole(it.markers)));
   const hasChangedNothing =
     adds.length > 0 && fromFirstRun.every((it) => isWhole(it.markers)) && !fromFirstRun[0]!.arrived.has(request.name);
@@ -107,7 +118,7 @@ export function standingOf(record: GitRepoRecord, request: Merged): Standing {
   };
 }
 
-/** A later promotion brings the files of a pull request, also if a squash leaves its commit behind. */
+/** A later promotion brings the files of a pull request, even if a squash omits its commit. */
 export function hasCome(record: GitRepoRecord, request: Merged, { arrived }: Tree): boolean {
   const carriers = laterThan(record, request).filter((it) => it.kind === "promote");
   return [request, ...carriers].some((it) => arrived.has(it.name));
@@ -139,7 +150,7 @@ function hasInverse(record: GitRepoRecord, request: Merged): boolean {
 function isLeftAlone(record: GitRepoRecord, request: Merged): boolean {
   const pathsOf = (it: Merged) => Object.values(changeIn(record.app, it)).flat().map(pathIn);
   const isCarried = request.kind === "stacked" || (record.branch === "production" && request.into === "main");
-  // The promotion that a fast-forward also leaves on main has touched nothing there.
+  // A fast-forward also leaves the promotion on main, but the promotion has changed nothing there.
   const others = laterThan(record, request).filter((it) => it.kind !== "promote" || record.branch !== "main");
   const arrived = others.filter(({ name }) => record.rests.some((rest) => rest.offered.some((it) => it.arrived.has(name))));
   return !isCarried && arrived.flatMap(pathsOf).every((it) => !pathsOf(request).includes(it));

@@ -1,4 +1,4 @@
-/** What a team does with git, as values. `draw-story.ts` makes one from a seed, and `team.ts` performs it. */
+/** A team's git actions, as data. `draw-story.ts` generates a story from a seed, and `team.ts` performs it. */
 
 export type HostName = "github" | "gitlab" | "gitea";
 
@@ -6,8 +6,8 @@ export type HostName = "github" | "gitlab" | "gitea";
 export type Method = "merge" | "squash" | "rebase" | "fast-forward";
 
 /**
- * How changes go on from main, which each app's first GitRepo follows. Except in "trunk", each app has a second GitRepo. It
- * follows the branch production, or in "release" it is pinned to a tag.
+ * How changes are promoted from main, which each app's first GitRepo follows. Except in "trunk", each app has a second GitRepo.
+ * That one follows the branch production, or in "release" is pinned to a tag.
  */
 export type Flow = "trunk" | "promotion" | "cherry-pick" | "release";
 
@@ -22,11 +22,16 @@ export type Act =
       /** Another pull request is first merged into its branch. With `isDropped`, its last commit deletes that one's file. */
       readonly stacked?: { readonly name: string; readonly folder: App; readonly isDropped: boolean };
     }
-  /** Sets the one line with an app's image to its own name, which can be broken too. With "push" there is no pull request. */
+  /**
+   * Sets the line with an app's image to the act's name, which can also be a broken one. With "push" there is no pull request.
+   */
   | { readonly kind: "bump"; readonly name: string; readonly app: App; readonly method: Method | "push" }
-  /** Adds a file that provides what the broken change `of` lacks, and leaves that one's lines alone. */
+  /** Adds a file that provides what the broken change `of` is missing, and leaves that change's lines as they are. */
   | { readonly kind: "mend"; readonly name: string; readonly of: string; readonly app: App; readonly method: Method | "push" }
-  /** Undoes the merge `of` on main. By hand, no word tells of it. In part, only the last line of a change's file goes. */
+  /**
+   * Undoes the merge `of` on main. A manual revert has no text that identifies it. A partial revert removes only the last line of
+   * a change's file.
+   */
   | {
       readonly kind: "revert";
       readonly name: string;
@@ -54,7 +59,7 @@ export interface Story {
   readonly webhookMs: number | null;
   readonly unchanged: "skip" | "report";
   readonly scope: Scope;
-  /** After each round everything comes to rest, and is judged. */
+  /** After each round, everything settles and is checked. */
   readonly rounds: readonly (readonly Act[])[];
 }
 
@@ -62,10 +67,10 @@ export interface Story {
 export const apps = ["cart", "pay"] as const;
 export type App = (typeof apps)[number];
 
-/** It lies outside all `paths`, and could be read through a link or `valuesFiles`. No app of a story does that. */
+/** It is outside all `paths`, and could be read through a link or `valuesFiles`. No app in a story does that. */
 export const sharedFolder = "values";
 
-/** Where a change can be. */
+/** The folders that a change can touch. */
 export type Folder = App | typeof sharedFolder | ".github" | "docs" | "README";
 
 /** A GitRepo of a story. */

@@ -8,12 +8,12 @@ export interface Draft {
   readonly body: string;
 }
 
-/** What is to be reverted. */
+/** The merge or push to revert. */
 export interface Landed {
   /** 0: it was pushed without a pull request. */
   readonly number: number;
   readonly title: string;
-  /** What the branch gained along its first parents, oldest first. */
+  /** The first-parent commits that it added to the branch, oldest first. */
   readonly commits: readonly string[];
 }
 
@@ -32,15 +32,17 @@ export interface TeamHost {
   /** `owner/name`. */
   readonly fullName: string;
   readonly apiUrl: string;
-  /** Signalman's. */
+  /** Signalman's token. */
   readonly token: string;
-  /** Brings the branches of `git` to the host. */
+  /** Pushes the branches of `git` to the host. */
   push(): Promise<void>;
   /** Returns the pull request's number. */
   open(draft: Draft): Promise<number>;
   /** Afterwards `git` has the result. */
   merge(number: number, method: Method): Promise<void>;
-  /** The host's Revert button. It commits to `branch`, which is main or a new one, and proposes the texts of a pull request. */
+  /**
+   * The host's Revert button. It commits to `branch`, which is main or a new branch, and proposes a pull request title and body.
+   */
   revert(landed: Landed, branch: string): Promise<Pick<Draft, "title" | "body">>;
   comments(number: number): Promise<readonly string[]>;
   /** The newest status of each context. */
@@ -48,7 +50,7 @@ export interface TeamHost {
   close(): Promise<void>;
 }
 
-/** Reverts the commits on `branch`, newest first, with git's message unless `messageOf` has another. */
+/** Reverts the commits on `branch`, newest first, with git's default message unless `messageOf` returns another. */
 export async function revertEach(
   git: GitRepository,
   { commits, branch }: { readonly commits: readonly string[]; readonly branch: string },

@@ -11,7 +11,7 @@ type Landing = Pick<Merged, "kind" | "name"> & { readonly method: Method | "push
 
 const branchOf = ({ name, method }: Landing) => (method === "push" ? "main" : name);
 
-/** Performs the acts of a story with git and a host, and notes what each merge did to the files. */
+/** Performs the acts of a story with git and a host, and records how each merge changed the files. */
 export class Team {
   readonly host: TeamHost;
   readonly merged: Merged[] = [];
@@ -38,7 +38,10 @@ export class Team {
     for (const branch of ["main", other]) await this.#publish(branch);
   }
 
-  /** Opens the pull requests of a round before any is merged, so that they are behind their base. A fast-forward cannot be, and edits of one file would conflict. */
+  /**
+   * Opens the pull requests of a round before any is merged, so that they fall behind their base. Skips fast-forwards, which
+   * cannot be behind, and edits of the same file, which would conflict.
+   */
   async prepare(acts: readonly Act[]): Promise<void> {
     for (const act of acts)
       if (act.kind === "change" && act.method !== "fast-forward" && act.folder !== "README") await this.#openChange(act);
@@ -97,7 +100,7 @@ export class Team {
     this.#stacked.set(into, { name, number, head, adds: [...markersOf(new Map(Object.entries(files)))] });
   }
 
-  /** Brings one commit to main. Its words say nothing of what it does. */
+  /** Lands one commit on main. Its message does not reveal what it does. */
   async #edit(act: Landing, files: Files): Promise<string> {
     const before = this.#head("main");
     const title = `Update ${Object.keys(files).join(", ")}`;
@@ -142,7 +145,7 @@ export class Team {
     const { commits } = this.#landedOf(of);
     const [base = "", head] = git.lookup(commits[0] ?? "")?.parents ?? [];
     await git.createBranch(name, this.#head(into));
-    // Of a merge commit, people pick the commits that it merged.
+    // For a merge commit, people cherry-pick the commits that it merged.
     for (const sha of head === undefined ? commits : await git.range(base, head)) {
       const { parents = [], message } = git.lookup(sha) ?? {};
       const before = await this.#filesOf(parents[0] ?? "");
@@ -152,7 +155,7 @@ export class Team {
         message: `${message}\n\n(cherry picked from commit ${sha})`,
       });
     }
-    // The hosts' default message for a squash drops the line.
+    // The hosts' default squash message drops the cherry-pick line.
     const original = { name: of, isNamed: method !== "squash" };
     return await this.#merge({ kind: "pick", name, method, original }, await this.#open(name, { from: name, into }));
   }

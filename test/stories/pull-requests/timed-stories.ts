@@ -1,7 +1,7 @@
 import { backportedFix, change, nextRelease, promote, revert, second, trunk } from "./acts.ts";
 import type { Story } from "./story.ts";
 
-/** These depend on when Fleet acts, so they are played only under the virtual clock. */
+/** These depend on Fleet's timing, so they run only under the virtual clock. */
 export const timedStories: Readonly<Record<string, Story>> = {
   "replaced-by-other-app": {
     ...trunk,
@@ -81,7 +81,7 @@ export const timedStories: Readonly<Record<string, Story>> = {
       [revert("undo-one", "git", "merge"), { kind: "pause", ms: 8_000 }, change("broken-cart", "cart", "squash")],
     ],
   },
-  // The last round edits the comment of "first" for pay, after cart has gone on to a commit that does not name it.
+  // The last round edits the comment on "first" for pay, after cart has moved to a commit that does not mention it.
   "promotion-mended-twice": {
     ...trunk,
     flow: "promotion",
@@ -93,7 +93,7 @@ export const timedStories: Readonly<Record<string, Story>> = {
       [revert("broken-pay", "git", "squash"), promote("fourth")],
     ],
   },
-  // Production tells "one" when the GitRepo of pay has long forgotten that commit.
+  // Production reports "one" long after the GitRepo of pay has evicted that commit.
   "promoted-much-later": {
     ...trunk,
     flow: "promotion",
@@ -106,7 +106,7 @@ export const timedStories: Readonly<Record<string, Story>> = {
       [promote("promotion")],
     ],
   },
-  // The first step back changes nothing for pay, and the second takes "one" away.
+  // The first rollback changes nothing for pay, and the second removes "one".
   "two-steps-back": {
     ...trunk,
     flow: "release",
@@ -117,7 +117,7 @@ export const timedStories: Readonly<Record<string, Story>> = {
       [{ kind: "pin", tag: "v1.0.0" }],
     ],
   },
-  // Fleet comes to v3.0.0 from v1.0.0, so what that changes for pay is not the work of "two".
+  // Fleet moves from v1.0.0 to v3.0.0, so the resulting change to pay does not come from "two".
   "taken-back-twice": {
     ...trunk,
     flow: "release",
@@ -140,13 +140,13 @@ export const timedStories: Readonly<Record<string, Story>> = {
       [{ kind: "pin", tag: "v2.0.0" }],
     ],
   },
-  // The next release has the original of the backport. It changes nothing for cart, and neither does the way back.
+  // The next release has the original of the backport. It changes nothing for cart, and neither does the rollback.
   "backport-overtaken": {
     ...trunk,
     flow: "release",
     rounds: [backportedFix, [change("other", "pay", "squash"), ...nextRelease(2)], [{ kind: "pin", tag: "v1.0.1" }]],
   },
-  // The status of cart hears neither of v2.0.0 nor of the way back, because both change nothing.
+  // The status of cart reports neither v2.0.0 nor the rollback, because neither changes anything.
   "taken-back-unheard": {
     ...trunk,
     flow: "release",
@@ -157,7 +157,7 @@ export const timedStories: Readonly<Record<string, Story>> = {
       [change("one", "cart", "squash"), ...nextRelease(3)],
     ],
   },
-  // The patch release runs again after it was taken back. That changes pay, but not by the backport.
+  // The patch release runs again after it was rolled back. That changes pay, but not because of the backport.
   "backport-tried-again": {
     ...trunk,
     flow: "release",
@@ -168,7 +168,7 @@ export const timedStories: Readonly<Record<string, Story>> = {
       [{ kind: "pin", tag: "v1.0.1" }],
     ],
   },
-  // So many commits for pay come while cart is broken that its streams forget the one that broke it.
+  // So many commits for pay arrive while cart is broken that cart's streams evict the commit that broke it.
   "broken-for-long": {
     ...trunk,
     webhookMs: 100,

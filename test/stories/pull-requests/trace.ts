@@ -23,7 +23,7 @@ export function countsText({ requests, pullRequests, doubts }: Counts): string {
   return `${requests} requests to the host for ${pullRequests} merged pull requests${each}; not confirmed: ${doubts}`;
 }
 
-/** Round by round: what each GitRepo wants, its webhooks, and each pull request that reads something new. */
+/** Lists for each round: each GitRepo's desired commit, its webhooks, and each pull request whose report has changed. */
 export function traceLines({ story, records, requests }: Played): readonly string[] {
   return storyLines(story)
     .slice(1)

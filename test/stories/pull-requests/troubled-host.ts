@@ -18,7 +18,7 @@ interface Hook {
 
 const stepMs = 5_000;
 
-/** One app with a status, a comment, a history, a webhook and a pager. It notes when each outcome first shows. */
+/** One app with a status, a comment, a history, a webhook and a pager. Records when each outcome first appears. */
 export class TroubledHost {
   readonly stage: VirtualStage;
   readonly team: Team;
@@ -78,7 +78,7 @@ export class TroubledHost {
     return all.filter((it) => it.stream.includes(`/${destination}:`) && it.type !== "GitRepoDeploying");
   }
 
-  /** The word in each pull request's comment, and the pull requests of each rollout in the history. Oldest first. */
+  /** The status in each pull request's comment, and the pull requests of each rollout in the history. Oldest first. */
   async told(): Promise<{ readonly words: readonly string[]; readonly listed: readonly string[] }> {
     const comments = await Promise.all(this.team.merged.map((it) => this.team.host.comments(it.number)));
     const rollouts = this.stage.histories.lines(0).slice(1, -1).reverse();

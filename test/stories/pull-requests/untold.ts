@@ -5,7 +5,7 @@ import { hasFaultOf } from "./standing.ts";
 import type { Status } from "./team-host.ts";
 import { quoted, says, shown } from "./words.ts";
 
-/** Finds what a pull request should have been told, but was not: in its row, by a webhook, or in a status. */
+/** Finds missing reports about a pull request: in its row, in a webhook, or in a status. */
 export function* untold(it: Case): Complaints {
   const { owedSince, rows, exitCode } = it;
   yield* missingInRow(it);
@@ -34,7 +34,7 @@ function* missingInRow(it: Case): Complaints {
   const { owedSince, rows } = it;
   const isOwed = owedSince !== null || it.isOwedAsCopy;
   if (isOwed && rows.length === 0) yield ["silence", "its change has arrived, but it has no row"];
-  // A revert that arrives together with what it reverts does change nothing.
+  // A revert that arrives together with the change that it reverts really changes nothing.
   if (isOwed && it.running !== "gone" && it.hasRun && says(rows, "unchanged"))
     yield ["silence", `its change runs, but ${shown(rows)}`];
   if (it.isHealthy && says(rows, "inProgress")) yield ["silence", `the rollout is over, but ${shown(rows)}`];
@@ -43,11 +43,11 @@ function* missingInRow(it: Case): Complaints {
 /** A change that runs is listed by a GitRepoReady. */
 function* missingInWebhooks(it: Case, owedSince: number): Complaints {
   const { request, record } = it;
-  // A rollback has no GitRepoReady, and its event lists only the pull requests that it takes away.
+  // A rollback has no GitRepoReady, and its event lists only the pull requests that it removes.
   const hasReturned = record.rests
     .slice(owedSince)
     .some((rest) => rest.webhooks.some(({ type }) => type === "GitRepoRolledBack"));
-  // If its revert never ran, what the receiver heard before is still true.
+  // If its revert never ran, the earlier webhook is still true.
   const runsSince = record.rests.findLastIndex((rest) => it.contentIn(rest.running) !== "whole") + 1;
   const isListed = record.rests
     .slice(Math.min(owedSince, runsSince))
@@ -58,11 +58,11 @@ function* missingInWebhooks(it: Case, owedSince: number): Complaints {
 /** A change that runs has a success on its head, and `wait` exits 0 for its commit. */
 function* missingInStatuses(it: Case): Complaints {
   const { request, record, onOwnHead, exitCode } = it;
-  // No commit of a stack's upper part need be on the branch.
+  // The branch may contain none of the commits of a stack's upper part.
   if (request.kind === "stacked") return;
   const hasOwnHead = record.hasHeadStatuses && record.merged.every(({ commit }) => commit !== request.head);
   if (hasOwnHead && onOwnHead?.state !== "success") yield [ruleFor(onOwnHead), `it runs, but its head has ${quoted(onOwnHead)}`];
-  // A commit keeps its own failure, also if another pull request had put the fault into its tree.
+  // A commit keeps its own failure, even if another pull request introduced the error into its tree.
   if (exitCode !== undefined && exitCode !== 0 && !request.brokenApps.includes(record.app))
     yield [
       exitCode === 1 ? "false red" : "silence",

@@ -34,8 +34,8 @@ interface StoredNotification {
 }
 
 /**
- * Signalman's engine with its default timings, and its real clients for git hosts, which speak HTTP to the host on loopback. The
- * clock stands still while a request or git runs.
+ * Signalman's engine with its default timings and its real git host clients, which connect to the host over HTTP on loopback. The
+ * clock is paused while a request or git runs.
  */
 export class VirtualStage {
   readonly fleet: StagedFleet;
@@ -51,15 +51,15 @@ export class VirtualStage {
   /** `--board-url`, from the next start on. */
   boardUrl = "";
   readonly histories = new KeptHistories();
-  /** Stands between Signalman and the host. `pass` sends the request on. */
+  /** Intercepts Signalman's requests to the host. `pass` forwards the request. */
   front = (_request: { readonly url: URL; readonly body: string }, pass: () => Promise<Response>) => pass();
-  /** Stands between Signalman and the receiver. `take` carries the request out. */
+  /** Intercepts Signalman's requests to the receiver. `take` executes the request. */
   receiver = (_request: HttpRequest, take: () => HttpResponse) => take();
   /** The value of a webhook's Secret. Without it, each Secret has the host's token. */
   readSecret: ((reference: { readonly name: string }) => string) | undefined;
   /** Changes the Deliveries that a process loads at its start. */
   loaded = (documents: readonly DeliveryDocument[]) => documents;
-  /** Turns the gauge of failing apps on, from the next `restart`. */
+  /** Enables the gauge of failing apps, from the next `restart`. */
   exportsApps = false;
   readonly downstream: Downstream;
   state!: CoreState;
@@ -71,7 +71,7 @@ export class VirtualStage {
   readonly #store = new MemoryDeliveryStore();
   /** The last version of each, as the API server has it. */
   readonly #notifications = new Map<string, StoredNotification>();
-  /** A Notification that is created again has another uid. */
+  /** A recreated Notification has a different uid. */
   readonly #deleted: string[] = [];
   #generation = 0;
   readonly #abort = new AbortController();
@@ -127,12 +127,12 @@ export class VirtualStage {
     for (const document of documents) await this.#store.save(document);
   }
 
-  /** Ends Signalman until the next `restart`. Fleet and the host go on. */
+  /** Stops Signalman until the next `restart`. Fleet and the host keep running. */
   kill(): void {
     this.#engine.stop();
   }
 
-  /** Replaces Signalman with a process that knows only what is stored. */
+  /** Replaces Signalman with a process that has only the stored state. */
   async restart(passMs = restMs): Promise<void> {
     this.#engine.stop();
     this.#start(this.loaded(await this.#store.load()));
@@ -201,7 +201,7 @@ export class VirtualStage {
     });
   }
 
-  /** Lets every agent check in. Only then does Signalman know that an error has come again. */
+  /** Lets every agent check in. Only then can Signalman detect that an error has recurred. */
   async checkIn(): Promise<void> {
     await this.pass(900_000);
   }
@@ -236,7 +236,7 @@ export class VirtualStage {
     engine.feed({ kind: "watched", span: { fromMs: clock.now(), untilMs: Infinity } });
   }
 
-  /** A process that starts reads the last valid spec from the status. */
+  /** A new process reads the last valid spec from the status. */
   #saveReport(report: NotificationReport): void {
     const { notification, uid, lastValid } = report;
     this.reports.set(notification.name, report);

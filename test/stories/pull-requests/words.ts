@@ -1,7 +1,7 @@
 import type { Merged, Row } from "./record.ts";
 import type { Status } from "./team-host.ts";
 
-/** The words of a row's cell "State". More can follow them, such as "(in one rollout with #6)". */
+/** The prefixes of a row's "State" cell. More text can follow, such as "(in one rollout with #6)". */
 const openings = {
   deployed: "✅ Deployed",
   unchanged: "➖ No changes",
@@ -17,13 +17,13 @@ const openings = {
 
 export type Word = keyof typeof openings | "other";
 
-/** The words that tell an author that all is well. */
+/** The statuses that show an author a success. */
 export const green: readonly Word[] = ["deployed", "unchanged"];
 
 export function wordOf({ words }: Row): Word {
   if (/^⚠️.*failing since/i.test(words)) return "heldUp";
 
-  // Fleet has left it for a release that is no older, so the manual does not call that a rollback.
+  // Fleet has switched to a release that is not older, so the manual does not call this a rollback.
   if (words.startsWith("⚠️ No longer deployed: Fleet switched")) return "rolledBack";
   return (Object.keys(openings) as (keyof typeof openings)[]).find((it) => words.startsWith(openings[it])) ?? "other";
 }

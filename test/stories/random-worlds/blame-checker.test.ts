@@ -7,7 +7,9 @@ import { doctoredWorld } from "./doctored-world.ts";
 
 const refused: FleetTree = new Map([["web", { labels: {}, manifest: "x", outcome: { kind: "applyFails", message: "no" } }]]);
 
-/** The findings if `sha` is red with a cluster's error. Only x is refused. `cloned`: the commit that its Job really cloned. */
+/**
+ * The findings if `sha` is red with a cluster's error. Only x is rejected. `cloned` is the commit that its Job actually cloned.
+ */
 function findings(sha: string, cloned?: string): readonly string[] {
   const world = doctoredWorld();
   // A restart excuses nothing.
@@ -22,7 +24,7 @@ function findings(sha: string, cloned?: string): readonly string[] {
   return blame(world).map((it) => it.promise);
 }
 
-test("a good commit may show a cluster's error only if its Job cloned a commit that is refused", () => {
+test("a good commit may show a cluster's error only if its Job cloned a commit that is rejected", () => {
   expect({
     refused: findings("x"),
     good: findings("c"),

@@ -19,7 +19,7 @@ const saved = {
   isLate: false,
 } as const;
 
-test("a Delivery that is too large is found", () => {
+test("finds a Delivery that is too large", () => {
   const said = (bytes: number) => {
     const world = doctoredWorld();
     world.ledger.add({ ...saved, ms: startMs, bytes });
@@ -28,7 +28,7 @@ test("a Delivery that is too large is found", () => {
   expect([said(deliveryBytesMax), said(deliveryBytesMax + 1)]).toEqual([0, 1]);
 });
 
-test("an engine that spins is found, with and without time", () => {
+test("finds an engine in a busy loop, whether or not time passes", () => {
   const world = doctoredWorld();
   expect(rest(world)).toEqual([]);
   world.steps.set(startMs, 10_000);
@@ -37,7 +37,7 @@ test("an engine that spins is found, with and without time", () => {
   expect(rest(world)).toMatchObject([{ text: expect.stringContaining("goes on turning") as string }]);
 });
 
-test("a Delivery that is written all the time is found", () => {
+test("finds a Delivery that is written constantly", () => {
   const said = (pauseMs: number) => {
     const world = doctoredWorld();
     for (let index = 0; index < 30; index += 1) world.ledger.add({ ...saved, ms: startMs + index * pauseMs, bytes: 1_000 });
@@ -47,7 +47,7 @@ test("a Delivery that is written all the time is found", () => {
   expect(said(100)).toBeGreaterThan(0);
 });
 
-test("a pending status whose text follows each cluster is found", () => {
+test("finds a pending status whose text changes with each cluster", () => {
   const said = (count: number) => {
     const world = doctoredWorld();
     const status = {
@@ -66,7 +66,7 @@ test("a pending status whose text follows each cluster is found", () => {
   expect([said(7), said(8)]).toEqual([0, 1]);
 });
 
-test("leftover state of a deleted GitRepo is found", async () => {
+test("finds leftover state of a deleted GitRepo", async () => {
   const world = await play({ seed: 1, keeps: () => false });
   expect(memory(world)).toEqual([]);
   const state = world.shards[0]?.process?.state;

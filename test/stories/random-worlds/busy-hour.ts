@@ -14,8 +14,8 @@ const commitsBefore = 2 * busyMax;
 const commitsCounted = 60;
 
 /**
- * Counts the writes to GitHub in a busy hour, by kind, for all four destinations that show something there. Every minute one of
- * 200 GitRepos gets a commit that merges a pull request. No work is left for the next hour, so a day costs 24 times as much.
+ * Counts the writes to GitHub in a busy hour, by kind, for all four destinations that write there. Every minute, one of 200
+ * GitRepos gets a commit that merges a pull request. No work is left for the next hour, so a day costs 24 times as much.
  */
 export async function writesOfBusyHour(): Promise<Readonly<Record<string, number>>> {
   const names = Array.from({ length: gitReposMax }, (_, index) => `shop${index}`);

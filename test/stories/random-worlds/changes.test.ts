@@ -5,7 +5,7 @@ import { receivers } from "../../../simulator/simulation/simulated-notification.
 import type { SimulatedWorld } from "../../../simulator/simulation/simulated-world.ts";
 import type { EventData } from "../../../src/core/event-schema/event-data.ts";
 
-/** Each success of a world that names its changes, beside the difference between the two commits' trees. */
+/** Each success in a world that lists its changes, paired with the difference between the two commits' trees. */
 function changesIn({ ledger, repositories }: SimulatedWorld) {
   return ledger.of("hook").flatMap((hook) => {
     const { data } = JSON.parse(hook.body) as { data: Partial<EventData> };

@@ -21,8 +21,8 @@ interface HookFields extends Partial<Pick<Hook, "id" | "sequence" | "isLate">> {
 const someCommits = { a: [], b: ["a"], c: ["b"], d: ["a"] };
 
 /**
- * A world that was not simulated. One GitRepo wants the commits a, b (after a), c (after b) and d (after a) for a minute each,
- * unless `parents` gives others. Tests add the received messages, to show that a checker can fail.
+ * A world that is constructed, not simulated. One GitRepo points to the commits a, b (after a), c (after b) and d (after a) for a
+ * minute each, unless `parents` specifies others. Tests add the received messages, to show that a checker can fail.
  */
 export function doctoredWorld(parents: Readonly<Record<string, readonly string[]>> = someCommits): SimulatedWorld {
   const repository = new RepositoryTruth("repo0");

@@ -18,7 +18,7 @@ function findings({
   destination?: "log" | "chat";
   dropped?: number;
   others?: readonly Parameters<typeof addHook>[1][];
-  /** The shard that has the GitRepo since a second before. */
+  /** The shard that the GitRepo moved to a second earlier. */
   given?: string | null;
   /** The write that creates the Delivery arrives after its process has ended. */
   isLate?: boolean;

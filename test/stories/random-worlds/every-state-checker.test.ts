@@ -34,7 +34,7 @@ test("finds a replaced commit whose start was never reported", () => {
   expect(findings(begun(["a", "c"]), { destination: "log", seconds: 180 })).toEqual(["that b begins"]);
 });
 
-test("accepts an unreported start if GitHub did not know the commit until it was replaced", () => {
+test("accepts an unreported start if GitHub did not have the commit until it was replaced", () => {
   const world = begun(["a", "c"]);
   const life = new Life(world.clock, () => {});
   world.questions.ask({ life, repository: "repo0", text: "relation a b" }, startMs + 70_000);
@@ -76,7 +76,7 @@ test("finds a state missed during a receiver's outage, only under `every`", () =
 test.each([
   { storedAt: 60, missed: ["that a runs"] },
   { storedAt: 110, missed: [] },
-])("a new process must know a former process's message if it was stored before the load ($storedAt s)", (it) => {
+])("a new process must take over its predecessor's message if it was stored before the load ($storedAt s)", (it) => {
   const world = doctoredWorld({ a: [] });
   addHook(world, { commit: "a", type: "GitRepoDeploying", at: 50, sequence: 1 }, "log");
   look(world, { at: 10, isHealthy: true });

@@ -8,7 +8,7 @@ const clusters = Array.from({ length: isNight ? 100 : 20 }, (_, index) => `c${in
 const offline = clusters.slice(-3);
 const online = `${clusters.length - offline.length}/${clusters.length} clusters`;
 
-/** Half of the time between two pull requests. At night, the story takes a whole day. */
+/** Half of the time between two pull requests. In the nightly run, the story takes a whole day. */
 const pause = isNight ? "1h" : "6m";
 
 /** app0 is broken all the time, and the sixth pull request breaks a second app. */
@@ -38,7 +38,7 @@ const day = [
   ),
 ];
 
-test("50 GitRepos on many clusters, 3 of them off: each author hears of their own change, and of no other", async () => {
+test("50 GitRepos on many clusters, 3 of them offline: each author is notified only of their own change", async () => {
   const afterMerges = (await playScenario(parseScenario(day.join("\n")))).split(/^merge m.*$/m).slice(1);
   expect(afterMerges).toHaveLength(pullRequests.length);
   for (const { number, app, outcome } of pullRequests) {

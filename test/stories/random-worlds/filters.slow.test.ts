@@ -12,12 +12,12 @@ import { eventTypes } from "../../../src/core/event-schema/event-types.ts";
 import type { DestinationSpec } from "../../../src/core/notification/schema/destination-spec.ts";
 import { isNight } from "../../night.ts";
 
-/** Few worlds have a failure that lasts until it is reported and then ends. Only those put a filter to the test. */
+/** Few worlds have a failure that lasts until it is reported and then recovers. Only those exercise a filter. */
 const seeds = Array.from({ length: isNight ? 600 : 200 }, (_, index) => index + 1).filter(
   (seed) => illnessStory(seed, 0).length > 0,
 );
 
-/** Plays a random world, faults included, with some fields of each destination replaced. */
+/** Runs a random world, including faults, with some fields of each destination replaced. */
 async function playWith(seed: number, fieldsOf: (it: DestinationSpec) => Partial<DestinationSpec>): Promise<SimulatedWorld> {
   const notification = (object: unknown) => {
     const { spec, ...rest } = object as { spec: { destinations: readonly DestinationSpec[] } };
@@ -26,7 +26,7 @@ async function playWith(seed: number, fieldsOf: (it: DestinationSpec) => Partial
   return await play({ seed, seams: { ...noSeams, notification } });
 }
 
-test.each(seeds)("in world %i, receivers cannot tell a filter by `when` from one by `events`", async (seed) => {
+test.each(seeds)("in world %i, receivers cannot distinguish a filter by `when` from one by `events`", async (seed) => {
   const all = ({ github, events }: DestinationSpec) => events ?? (github === undefined ? eventTypes : hostEvents);
   const some = (destination: DestinationSpec) => {
     const dice = new Dice(seed).fork(destination.name);
@@ -39,7 +39,7 @@ test.each(seeds)("in world %i, receivers cannot tell a filter by `when` from one
   expect(received(byWhen)).toEqual(received(byEvents));
 });
 
-test.each(seeds)("in world %i, `unchanged: skip` leaves nothing pending and says nothing false", async (seed) => {
+test.each(seeds)("in world %i, `unchanged: skip` leaves nothing pending and reports nothing false", async (seed) => {
   const world = await playWith(seed, () => ({ unchanged: "skip" }));
   expect([...pendings(world), ...truth(world)]).toEqual([]);
 });
@@ -50,7 +50,7 @@ const pagers = {
 } as const;
 const paged = seeds.flatMap((seed) => (["GitRepo", "App"] as const).map((kind) => [seed, kind] as const));
 
-test.each(paged)("in world %i, an alert of %s events is open at the end only if its GitRepo does not run", async (seed, kind) => {
+test.each(paged)("in world %i, an alert of %s events stays open only if its GitRepo is not running", async (seed, kind) => {
   const events = pagers[kind];
   const world = await playWith(seed, ({ name }) =>
     name === "chat" ? { events, when: "rollout.failure != null || endsFailure" } : {},

@@ -33,7 +33,7 @@ interface Status {
   readonly unavailable?: number;
   readonly appliedDeploymentID?: string;
   readonly nonModified?: boolean;
-  /** A BundleDeployment's true, or the count of a Job's ready pods. */
+  /** For a BundleDeployment, a boolean. For a Job, the number of ready pods. */
   readonly ready?: boolean | number;
   readonly active?: number;
   readonly conditions?: readonly { readonly type: string; readonly status: string; readonly message?: string }[];
@@ -41,14 +41,13 @@ interface Status {
   readonly partitions?: readonly { readonly unavailable?: number }[];
 }
 
-/** The history of each object, one short text per step. Changes that do not matter are left out. */
+/** The history of each object, one short text per step. Irrelevant changes are omitted. */
 export type Histories = ReadonlyMap<string, readonly string[]>;
 
 /**
  * Builds the normalised history of each Fleet object. Commits are numbered in git's order, contents in order of appearance. All
- * Jobs share one history, whatever their names.
- * Left out are times, uids, error texts, polls that saw nothing new, and the summaries of GitRepos (they lag by up to 3 s, so
- * the states that they catch are random).
+ * Jobs share one history, whatever their names. It omits times, uids, error texts, polls that saw nothing new, and the summaries
+ * of GitRepos (they lag by up to 3 s, so the states that they capture are random).
  */
 export function historiesOf(changes: readonly ObjectChange[], commits: readonly string[]): Histories {
   const naming = new Naming(commits);
@@ -107,7 +106,7 @@ function stepOf({ type, kind, object }: ObjectChange, naming: Naming): string | 
 }
 
 function gitRepoStep({ metadata, status = {} }: FleetObject, naming: Naming): string {
-  // InProgress is a blink between "a pod is wanted" and "it has started"; recordings have it for some Jobs and not for others.
+  // InProgress is a brief state between "a pod is wanted" and "it has started". Recordings have it only for some Jobs.
   const job = status.gitJobStatus === "InProgress" ? "Current" : (status.gitJobStatus ?? "none");
   return [
     `polled ${naming.commit(status.pollingCommit)}`,

@@ -31,7 +31,7 @@ interface Act {
   readonly targets?: readonly string[];
 }
 
-/** The same, and when it was seen: milliseconds since the story's begin. */
+/** An object change and when it was seen, in milliseconds since the start of the story. */
 export interface TimedChange extends ObjectChange {
   readonly ms: number;
 }
@@ -43,7 +43,7 @@ export interface Played {
   readonly trueMs: ReadonlyMap<string, number>;
 }
 
-/** One of `test/recordings`, taken apart. */
+/** A parsed recording from `test/recordings`. */
 export interface RecordedStory extends Played {
   readonly gitRepo: string;
   readonly commits: readonly RecordedCommit[];
@@ -89,7 +89,7 @@ const outcomes: readonly (readonly [RegExp, (path: string) => BundleOutcome])[] 
   ],
 ];
 
-/** The rollout strategies of the recordings, by the words of their first commits. */
+/** The rollout strategies of the recordings, matched by the message of the first commit. */
 const strategies: readonly (readonly [RegExp, RolloutStrategy])[] = [
   [
     /first with partitions/,
@@ -116,7 +116,9 @@ const strategies: readonly (readonly [RegExp, RolloutStrategy])[] = [
 
 const startMs = Date.UTC(2026, 10, 23, 12);
 
-/** Plays what people did in a recording, at the same milliseconds, in the simulated Fleet, and returns what its objects went through. */
+/**
+ * Repeats a recording's user actions in the simulated Fleet, at the same milliseconds, and returns the changes of its objects.
+ */
 export function playInSimulator(story: RecordedStory, seed: number): Played {
   const timings: { -readonly [Key in keyof FleetTimings]: FleetTimings[Key] } = { ...recordedTimings };
   const git = new MemoryGit();
@@ -173,7 +175,7 @@ const fixedActs: Readonly<Record<string, (stage: Stage) => void>> = {
   "git server started": ({ git }) => (git.isDown = false),
 };
 
-/** Throws for an act that it does not know, so that no story is played in part. */
+/** Throws for an unknown act, so that no story runs only partially. */
 function perform({ act, sha, targets }: Act, stage: Stage): void {
   const { story, fleet, git } = stage;
   const { gitRepo, commits } = story;
@@ -200,7 +202,10 @@ function pollingMs({ changes }: RecordedStory): number {
   return Number(count) * (unit === "h" ? 3_600_000 : 1_000);
 }
 
-/** A commit's bundles: named after the ConfigMaps that it must leave; contents are the same where Fleet's own ids for them were. */
+/**
+ * A commit's bundles, named after the ConfigMaps that it must produce. Contents are equal where Fleet's own ids for them were
+ * equal.
+ */
 function treeOf(story: RecordedStory, sha: string): FleetTree {
   const position = story.commits.findIndex((commit) => commit.sha === sha);
   const { message, expect } = story.commits[position]!;

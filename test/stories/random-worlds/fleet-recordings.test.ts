@@ -35,7 +35,7 @@ function commitsOf(story: RecordedStory): string[] {
   return story.commits.map(({ sha }) => sha);
 }
 
-/** For each object of the recording: a seed with which the simulated one goes through just the same. */
+/** For each object of the recording: a seed with which the simulated object has the same history. */
 function matchingSeeds(story: RecordedStory): Map<string, number | null> {
   const recorded = new Map(historiesOf(story.changes, commitsOf(story)));
   for (const key of overwritten) recorded.delete(key);
@@ -54,13 +54,13 @@ function same(one: readonly string[], other: readonly string[]): boolean {
 }
 
 describe("the simulated Fleet, compared with recordings of a real one", () => {
-  test.each(stories)("recording 0.16.1-%s: what each object went through can happen in the simulator", (id) => {
+  test.each(stories)("recording 0.16.1-%s: the simulator can reproduce each object's history", (id) => {
     const seeds = matchingSeeds(recordedStory(`0.16.1-${id}`));
     expect(seeds.size).toBeGreaterThanOrEqual(5);
     for (const [object, seed] of seeds) expect(seed, `${object} was never the same with ${seedsMax} seeds`).not.toBeNull();
   });
 
-  test("counter-test: a Fleet that named a commit before it made the Job, or labelled clusters before bundles, would be found out", () => {
+  test("counter-test: detects a Fleet that shows a commit before creating the Job, or labels clusters before bundles", () => {
     const story = recordedStory("0.16.1-02");
     const late = (kind: string) => (change: ObjectChange) => (change.kind === kind ? delayed(change, 1.05) : change);
     const { changes } = playInSimulator(story, 1);
@@ -98,7 +98,7 @@ function delayed({ type, kind, object }: ObjectChange, factor: number): ObjectCh
   return { type, kind, object: { ...object, metadata: { ...object.metadata, resourceVersion } } };
 }
 
-/** Each pair of neighbours in an object's history, with commits and contents named by their order in the pair. */
+/** Each pair of consecutive steps in an object's history, with commits and contents named by their order in the pair. */
 function stepsOf(histories: Histories): string[] {
   return [...histories].flatMap(([key, history]) => {
     const kind = key.split(" ")[0]!;

@@ -2,20 +2,23 @@ import { describe, expect, test } from "vitest";
 import { playInSimulator, recordedStory } from "./fleet-recorded-story.ts";
 import { windowsOf, type Window } from "./fleet-windows.ts";
 
-/** Those in which neither Jobs nor agents were held up by hand. */
+/** The recordings in which neither Jobs nor agents were blocked manually. */
 const stories = ["01", "02", "03", "04", "05", "06", "07", "08", "10", "14", "21", "25"];
 const seeds = [1, 2, 3, 4, 5];
-/** Watches of different kinds are not in step in a recording (test/recordings/README.md). */
+/** Watches of different kinds are not synchronized in a recording (test/recordings/README.md). */
 const watchLagMs = 50;
 
-/** How often a window must have been seen, and by which factor the simulator's may be off: its median, and its longest. */
+/** How often a window must have been seen, and by what factor the simulator's median and maximum may differ. */
 interface Tolerance {
   readonly seenMin: number;
   readonly median: number;
   readonly longest: number;
 }
 
-/** The recording machine had hiccups (a Bundle 3.6 s after its Job, an agent 1.8 s late); the simulator has none, so its longest may be shorter. */
+/**
+ * The recording machine sometimes stalled (a Bundle 3.6 s after its Job, an agent 1.8 s late). The simulator does not, so its
+ * maximum may be shorter.
+ */
 const tolerances: Readonly<Record<Window, Tolerance>> = {
   "poll sees a commit → its Job is made": { seenMin: 20, median: 1.5, longest: 1.5 },
   "Job is made → GitRepo names the commit": { seenMin: 20, median: 1.5, longest: 2.5 },
@@ -72,7 +75,7 @@ describe("how long Fleet's objects disagree, in recordings of a real one and in 
     }
   });
 
-  test("counter-test: agents that were twice as fast, or a GitRepo's status without its delay, would be found out", () => {
+  test("counter-test: detects agents that are twice as fast, or a GitRepo's status without its delay", () => {
     const slowed = (factor: number, window: Window) => {
       const real = lengthsOf(window, "real");
       const ours = lengthsOf(window, "ours").map((ms) => ms * factor);

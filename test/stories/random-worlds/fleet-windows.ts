@@ -1,6 +1,8 @@
 import type { Played, TimedChange } from "./fleet-recorded-story.ts";
 
-/** The stretches of time in which Fleet's objects do not yet agree with each other, or with the clusters (fleet-facts §1.1, §1.2). */
+/**
+ * The intervals in which Fleet's objects are not yet consistent with each other, or with the clusters (fleet-facts §1.1, §1.2).
+ */
 export type Window =
   | "poll sees a commit → its Job is made"
   | "Job is made → GitRepo names the commit"
@@ -10,7 +12,7 @@ export type Window =
   | "Fleet says Ready of a commit → it is true"
   | "all BundleDeployments are ready → GitRepo says so";
 
-/** How long each window was open, each time that it was; milliseconds. */
+/** The duration of each occurrence of each window, in milliseconds. */
 export type Windows = ReadonlyMap<Window, readonly number[]>;
 
 export function windowsOf({ changes, trueMs }: Played, gitRepo: string): Windows {

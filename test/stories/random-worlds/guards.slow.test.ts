@@ -16,7 +16,7 @@ test.each(Array.from({ length: worlds }, (_, index) => firstSeed + index))(
 test.each([
   ["destinations", 118],
   ["targets", 87],
-] as const)("the checker finds a product that loses overridable in spec.%s, seed %i", async (place, seed) => {
+] as const)("the checker detects it if the product drops overridable in spec.%s, seed %i", async (place, seed) => {
   const world = drawGuardedWorld(seed);
   const uses = await playGuarded({ ...world, platform: dropGuards(world.platform, place) });
   expect(secretsGuarded({ ...world, uses })).not.toEqual([]);

@@ -8,13 +8,13 @@ const status = (createdMs: number, isFollowing: boolean, context = "shop") => ({
   isFollowing,
 });
 
-/** The start of the last status's message. Other streams write at `othersMs`, and the requests at `unansweredMs` hang. */
+/** The start time of the last status's message. Other streams write at `othersMs`, and the requests at `unansweredMs` hang. */
 function startOf(posted: ReturnType<typeof status>[], othersMs: number[], unansweredMs: number[] = []): number {
   const writes = [...posted.map((it) => it.createdMs), ...othersMs].map((atMs) => ({ atMs, holdsMs: 2_000 }));
   return messageStartMs(posted.at(-1)!, { posted, writes, unanswered: unansweredMs.map((atMs) => ({ atMs, holdsMs: 12_000 })) });
 }
 
-test("a later status of a message counts from the first, also behind the writes of other streams", () => {
+test("a later status of a message is timed from the first, even behind the writes of other streams", () => {
   expect(startOf([status(20_000, false), status(25_000, true)], [21_500, 23_200])).toBe(20_000);
 });
 

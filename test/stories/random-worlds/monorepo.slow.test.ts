@@ -14,12 +14,12 @@ test("of 50 GitRepos the changed one is reported first, and a few edits show the
   expect(folded).toContain("<summary>49 GitRepos were not changed by the latest commit</summary>");
 });
 
-test('in an hour of 30 pull requests, "No changes" delays no outcome, and says that it waits', async () => {
+test('in an hour of 30 pull requests, "No changes" delays no outcome, and is reported as waiting', async () => {
   const { played, worst } = await playMerges({ gitRepos: 50, pullRequests: 30, unchanged: "report" });
   const { ledger, gitHub, shards, repositories } = played.world;
   const { engine } = shards[0]!.process!;
   expect(worst.delayMs).toBeLessThanOrEqual(5_000);
-  // On the merge commit and the head of its own pull request, and on no other.
+  // Only on the merge commit and the head of its own pull request.
   expect(ledger.of("status").filter((it) => it.description.startsWith("Deployed to"))).toHaveLength(2 * 30);
   expect(gitHub.comments().map((it) => it.bodies[0]?.split("<details>")[0]?.match(/✅/g)?.length)).toEqual(Array(30).fill(1));
   expect(engine.countStuckStreams().get("writeBudget")).toBeGreaterThanOrEqual(49);

@@ -67,7 +67,7 @@ describe("an unknown relation between two commits", () => {
   const life = new Life(new VirtualClock(startMs), () => {});
   const question = { life, repository: "repo0", text: "relation c a" };
 
-  /** The checker's findings if an unknown relation is reported at 200 s, and GitHub was asked `forMs` earlier. */
+  /** The checker's findings if an unknown relation is reported at 200 s, and GitHub was queried `forMs` earlier. */
   function unknown(forMs: number, answer: "known" | "notYet" | "refused"): readonly string[] {
     const world = doctoredWorld();
     const toldMs = startMs + 200_000;

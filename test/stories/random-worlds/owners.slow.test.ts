@@ -6,7 +6,7 @@ import { drawTenant, layouts, playShared, type Tenant, tenantNamespace } from ".
 
 const alone = (await playShared({ word: "amber", tenant: null })).outputs;
 
-/** What the tenant changes of the platform's outputs, and what the platform's private data change of the tenant's. */
+/** How the tenant affects the platform's outputs, and how the platform's private data affects the tenant's outputs. */
 async function crossings(tenant: Tenant): Promise<{ readonly changed: readonly string[]; readonly learnt: readonly string[] }> {
   const amber = (await playShared({ word: "amber", tenant })).outputs;
   const jade = (await playShared({ word: "jade", tenant })).outputs;
@@ -15,7 +15,7 @@ async function crossings(tenant: Tenant): Promise<{ readonly changed: readonly s
 
 const firstSeed = Number(process.env["PROPERTY_SEED"] ?? 1) * specFields.length;
 
-describe("a tenant without a grant changes nothing of the platform's, and learns nothing of it", () => {
+describe("a tenant without a grant can neither change the platform's outputs nor read its data", () => {
   test.each(specFields.map((field, index) => [field.join("."), firstSeed + index] as const))("%s, seed %i", async (_, seed) => {
     const tenant = drawTenant(seed);
     expect(await crossings(tenant), JSON.stringify(tenant)).toEqual({ changed: [], learnt: [] });
@@ -81,19 +81,19 @@ describe("a tenant's saved spec has the rights that the same spec has today", ()
   });
 });
 
-test("a tenant that names a Notification of the platform's namespace overrides only its own of that name", async () => {
+test("a tenant that names a Notification in the platform's namespace overrides only its own one with that name", async () => {
   const spec = { overrides: "log", destinations: [{ name: "log", suspend: true }] };
   expect(await crossings({ ...plain, layout: "ownName", spec })).toEqual({ changed: [], learnt: [] });
 });
 
-test("a tenant that pins a commit which it cannot clone is told of its failure, and of nothing in the commit", async () => {
+test("a tenant that pins a commit which it cannot clone is notified of the failure, but gets no data of the commit", async () => {
   const { outputs } = await playShared({ word: "amber", tenant: { ...plain, canClone: false } });
   const webhooks = outputs.filter((it) => it.place.startsWith("webhook"));
   expect(textOf(webhooks, tenantNamespace)).toContain("GitRepoFailed");
   expect(textOf(outputs, tenantNamespace)).not.toContain("amber");
 });
 
-test("a tenant's 429 at the platform's URL holds its own messages, and none of the platform's", async () => {
+test("a tenant's 429 at the platform's URL delays only its own messages, not the platform's", async () => {
   const { outputs } = await playShared({ word: "amber", tenant: { ...plain, answer: 429 } });
   const times = outputs.filter((it) => it.place.includes("/log/same:")).map((it) => Number(/\d+/.exec(it.text)));
   expect(times.filter((it) => it < 600_000)).toHaveLength(1);
@@ -117,7 +117,7 @@ describe("a tenant that may comment", () => {
     ]);
   });
 
-  test("gets a comment of its own for a text of its own, and neither comment has the other's rows", async () => {
+  test("gets a separate comment for a custom text, and neither comment has the other's rows", async () => {
     const [ofPlatform, ...others] = await commentsWith({ body: "Deployed:{{#each rows}} {{gitRepo}}{{/each}}" });
     expect(ofPlatform).toMatch(/^<!-- signalman:v1 shared\/\/all\/pr -->\n### ❌ shop failed[^]*fleet-default\/shop-prod/);
     expect(ofPlatform).not.toContain(tenantNamespace);

@@ -3,7 +3,7 @@ import { contexts } from "../../../simulator/checkers/contexts.ts";
 import { pendings } from "../../../simulator/checkers/pendings.ts";
 import { doctoredWorld } from "./doctored-world.ts";
 
-/** The findings if the replaced commit c is pending, and the current commit d says that it is held back. */
+/** The findings if the replaced commit c is pending, and the status of the current commit d shows it as held back. */
 function findings({ isHeldBack }: { isHeldBack: boolean }): readonly string[] {
   const world = doctoredWorld();
   const status = { repository: "repo0", context: contexts.status("shop0"), state: "pending" };
@@ -17,7 +17,7 @@ function findings({ isHeldBack }: { isHeldBack: boolean }): readonly string[] {
   return pendings(world).map((it) => it.text);
 }
 
-test("a replaced commit may stay pending if Fleet holds its successor back, and not because a status says so", () => {
+test("a replaced commit may stay pending if Fleet delays its successor, but not just because a status claims that", () => {
   expect(findings({ isHeldBack: true })).toEqual([]);
   expect(findings({ isHeldBack: false })).toEqual([expect.stringContaining("of c is left pending")]);
 });

@@ -18,7 +18,7 @@ function recipe(name: string): { destinations: object[] } {
 }
 
 test.each([{ "retry-after": "1" }, {}])(
-  "a receiver that takes one message a second and answers 429 with %j is not stormed",
+  "a receiver that accepts one message a second and returns 429 with %j is not flooded",
   async (headers) => {
     const takenMs: number[] = [];
     let refused = 0;

@@ -45,7 +45,7 @@ test("a commit of a merge's side branch needs no status, unless that merge has n
   });
 });
 
-test("a bundle's failure after that of the Job is no repetition, and counts the bundle's clusters", async () => {
+test("a bundle's failure after the Job's failure is not a duplicate, and counts the bundle's clusters", async () => {
   expect.assertions(2);
   await inspectScenario("app-fails-after-the-job", (world) => {
     expect(webhookIdentity(world)).toEqual([]);
@@ -61,7 +61,7 @@ test("the diff of a random world's revert removes the reverted lines", () => {
   expect(scene.repository.lines.diff(revert.sha)[0]?.patch).toBe(`-${change.sha} one\n-${change.sha} two`);
 });
 
-test("a pull request may say that it is reverted only if its lines are gone", async () => {
+test("a pull request may be reported as reverted only if its lines are gone", async () => {
   const story = [
     "destinations apps pr",
     "push a",

@@ -22,11 +22,11 @@ test("known faults are allowed only with --known", () => {
   expect(simulateOptions(["--known"], 1)).toMatchObject({ options: { allowsKnownFaults: true } });
 });
 
-test("an invalid number is refused", async () => {
+test("an invalid number is rejected", async () => {
   await expect(summary("--jobs", "0")).rejects.toThrow('--jobs "0": not a number; allowed are whole numbers from 1 on.');
 });
 
-test("an unknown option is refused with a list of the valid ones", () => {
+test("an unknown option is rejected with a list of the valid ones", () => {
   const call = simulateOptions(["--run", "5"], 1);
   expect(call).toMatchObject({ kind: "refused", text: expect.stringMatching(/'--run'[^]*Usage: npm run simulate/) as string });
 });

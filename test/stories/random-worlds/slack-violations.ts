@@ -16,20 +16,20 @@ const commitOf = ({ send: { message } }: SlackCall) => message.rolledBackTo || m
 const isUnderWay = ({ send }: SlackCall) => send.message.rollout.phase === "deploying";
 const named = (call: SlackCall) => `${call.send.stream} ${call.send.message.event} ${commitOf(call)} at ${call.arrivedMs}`;
 
-/** Finds a new message although the one before is about the same commit, or has no outcome yet. */
+/** Finds a new message that was posted although the previous one is about the same commit, or has no outcome yet. */
 function needlessPosts(world: SimulatedWorld, calls: readonly SlackCall[]): readonly string[] {
   const sent = calls.toSorted((one, other) => one.sentMs - other.sentMs);
   return sent.flatMap((call, index) => {
     const before = sent[index - 1];
     if (call.kind !== "post" || before === undefined || before.message.isDeleted) return [];
     if (commitOf(before) !== commitOf(call) && !isUnderWay(before)) return [];
-    // The stream of a deleted GitRepo is forgotten.
+    // The stream of a deleted GitRepo is dropped.
     if (before.send.message.gitRepo.uid !== call.send.message.gitRepo.uid) return [];
     return isLostOnTheWay(world, before, call.sentMs) ? [] : [`a second message: ${named(call)}`];
   });
 }
 
-/** True if the answer to a post never came, or its process ended before a Delivery had it. */
+/** True if the response to a post never arrived, or the process ended before storing it in a Delivery. */
 function isLostOnTheWay({ ledger }: SimulatedWorld, call: SlackCall, untilMs: number): boolean {
   if (call.kind !== "post") return false;
   if (!call.isAnswered) return true;
@@ -50,7 +50,7 @@ function olderStates(calls: readonly SlackCall[]): readonly string[] {
   return older.map(([, edit]) => `an older state: ${named(edit)}`);
 }
 
-/** Finds an edit about another commit in a message whose outcome the sender knew to be there. */
+/** Finds an edit about another commit that overwrites an outcome which the sender had already posted. */
 function overwrittenOutcomes(calls: readonly SlackCall[]): readonly string[] {
   const wrong = editsOf(calls).filter(
     ([before, edit]) => before.kind === "post" && !isUnderWay(before) && commitOf(before) !== commitOf(edit),
@@ -64,7 +64,7 @@ function wrongEnd({ shards }: SimulatedWorld, calls: readonly SlackCall[]): read
   const streams = shards.map(({ process }) => process?.state.delivery.streams.get(last?.send.stream ?? ""));
   const stream = streams.find((it) => it?.orphanedFor === "");
   if (last === undefined || stream === undefined) return [];
-  // A stage that Fleet holds back behind a failed one never gets an outcome.
+  // A stage that Fleet blocks behind a failed one never gets an outcome.
   if (isUnderWay(last) && stream.journal.commits.at(-1)?.outcome !== "open") return [`no outcome: ${named(last)}`];
   return last.kind === "edit" && last.send.message.rollout.failure !== null ? [`a failure notifies nobody: ${named(last)}`] : [];
 }

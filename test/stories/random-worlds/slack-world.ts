@@ -7,15 +7,15 @@ import type { Send } from "../../../src/core/delivery/stream/effect.ts";
 import type { HttpRequest } from "../../../src/http/request.ts";
 import { recipe } from "../../support/samples/recipe.ts";
 
-/** A request that Slack has carried out. */
+/** A request that Slack has executed. */
 export interface SlackCall {
   readonly kind: "post" | "edit" | "reply";
   readonly send: Send;
-  /** The message in the channel that it made, edited or replied to. */
+  /** The message in the channel that it created, edited or replied to. */
   readonly message: SlackMessage;
   readonly sentMs: number;
   readonly arrivedMs: number;
-  /** True if the sender has read Slack's answer. */
+  /** True if the sender has read Slack's response. */
   isAnswered: boolean;
 }
 
@@ -27,7 +27,7 @@ export interface PlayedSlack {
 /** One message for each commit of a GitRepo. test/stories/apps has the recipe with its own events. */
 const events = ["Deploying", "Waiting", "Ready", "Failed", "RolledBack", "Degraded", "Removed"].map((it) => `GitRepo${it}`);
 
-/** Plays the seed's story and faults with the Slack recipe as the only destination. Now and then, somebody deletes a message. */
+/** Runs the seed's story and faults with the Slack recipe as the only destination. Occasionally, somebody deletes a message. */
 export async function playWithSlack(seed: number, seams: Seams = noSeams): Promise<PlayedSlack> {
   const slack = new SlackWorld();
   const dice = new Dice(seed).fork("slack");

@@ -3,7 +3,7 @@ import { noSeams, type Seams } from "../../../simulator/simulation/seams.ts";
 import { slackViolations } from "./slack-violations.ts";
 import { playWithSlack, type SlackCall } from "./slack-world.ts";
 
-test("under random faults, the Slack recipe leaves one message for a commit, which never goes back", async () => {
+test("under random faults, the Slack recipe leaves one message per commit, which never returns to an older state", async () => {
   const calls: SlackCall[] = [];
   for (let seed = 1; seed <= 40; seed += 1) {
     const played = await playWithSlack(seed);
@@ -14,12 +14,12 @@ test("under random faults, the Slack recipe leaves one message for a commit, whi
   expect(kinds).toEqual(expect.arrayContaining(["post", "edit", "reply", "post without an answer", "edit without an answer"]));
 });
 
-test("edits that arrive in the wrong order are found", async () => {
+test("finds edits that arrive in the wrong order", async () => {
   const { world, calls } = await playWithSlack(9);
   expect(slackViolations({ world, calls: calls.toReversed() })).toContainEqual(expect.stringMatching(/^an older state/));
 });
 
-test("a process that forgets its threads at the start is found", async () => {
+test("finds a process that loses its threads at startup", async () => {
   const loaded: Seams["loaded"] = (documents) =>
     documents.map((it) => ({
       ...it,

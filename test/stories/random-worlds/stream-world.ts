@@ -12,7 +12,7 @@ import type { Rule } from "../../../src/core/notification/rule.ts";
 import type { RolloutPhase } from "../../../src/core/verdict/rollout.ts";
 import { sampleRollout } from "../../support/samples/rollout.ts";
 
-/** A fault of one effect. `lost`: it took effect, but its answer did not arrive. */
+/** A fault of one effect. `lost`: it took effect, but its response did not arrive. */
 export type Fault = "none" | "refused" | "lost" | "crashBefore" | "crashAfter";
 
 export interface Received {
@@ -20,13 +20,13 @@ export interface Received {
 }
 
 /**
- * One stream's world: a commit graph, what Fleet shows, the Delivery as stored, and a receiver that records what it gets. The real
- * core/delivery runs in it; a crash forgets its state and loads what is stored. Effects are performed at once, with a fault each.
+ * One stream's world: a commit graph, Fleet's state, the stored Delivery, and a receiver that records its requests. It runs the
+ * real core/delivery. A crash discards the state and loads the stored one. Effects are executed immediately, each with a fault.
  */
 export class StreamWorld {
   readonly received: Received[] = [];
   readonly commits = new AncestryCache();
-  /** Those that came in with base..head. */
+  /** The landings in base..head. */
   landings: CommitGraph["landings"] = withoutLandings.landings;
   readonly stored = new Map<string, DeliveryDocument>();
   saves = 0;
@@ -37,7 +37,7 @@ export class StreamWorld {
   readonly #nextFault: () => Fault;
   readonly #forget: (state: DeliveryState) => void;
 
-  /** `forget` may damage the state after each step: the counter-tests take a guard away with it. */
+  /** `forget` may damage the state after each step. The counter-tests use it to disable a safeguard. */
   constructor(rule: Rule, nextFault: () => Fault, forget: (state: DeliveryState) => void = () => {}) {
     this.#rule = rule;
     this.#nextFault = nextFault;
@@ -53,7 +53,7 @@ export class StreamWorld {
     this.#look();
   }
 
-  /** Lets time pass until nothing is due, but `limitMs` at most; true where it came to rest. */
+  /** Advances time until nothing is due, by at most `limitMs`. Returns true if everything has settled. */
   rest(limitMs: number): boolean {
     const endMs = this.now + limitMs;
     for (let turns = 0; turns < 10_000; turns += 1) {
@@ -77,7 +77,7 @@ export class StreamWorld {
       pullRequest: withoutLandings.pullRequest,
     };
     const rollout = sampleRollout(commit, phase);
-    // As in the core, a GitRepo that was judged holds back no stream.
+    // As in the core, a GitRepo that has been evaluated blocks no stream.
     this.#state.toEvaluate.clear();
     const { effects } = reconcileStream(this.#state, { rule: this.#rule, rollout, memory: "", graph }, this.now);
     this.#perform(effects);
@@ -93,7 +93,7 @@ export class StreamWorld {
   #perform(effects: readonly DeliveryEffect[]): void {
     const state = this.#state;
     for (const effect of effects) {
-      // A crash forgets everything that the dead process was about to do.
+      // A crash discards the remaining effects of the dead process.
       if (state !== this.#state) return;
       if (effect.kind === "save") this.#save(effect.document);
       if (effect.kind === "send") this.#send(effect.send);

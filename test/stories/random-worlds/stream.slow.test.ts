@@ -24,7 +24,7 @@ interface Violation {
   readonly what: string;
 }
 
-/** Plays one random history with faults, then a quiet end without; returns what was violated. */
+/** Runs one random history with faults, then a final period without faults. Returns the violations. */
 export function play(seed: number, rule: Rule, forget?: (state: DeliveryState) => void): Violation[] {
   const draw = random(seed);
   const pick = <T>(items: readonly T[]): T => items[Math.floor(draw() * items.length)] as T;
@@ -63,7 +63,10 @@ export function play(seed: number, rule: Rule, forget?: (state: DeliveryState) =
   return violations.map((what) => ({ seed, what }));
 }
 
-/** Every message's commit is or descends from the one before, or it says that it is not and Fleet wants it. */
+/**
+ * Each message's commit must equal or descend from the previous one. Otherwise the message must say so, and it must be Fleet's
+ * desired commit.
+ */
 function orderViolations(world: StreamWorld): string[] {
   const violations: string[] = [];
   let last = "";
@@ -95,7 +98,7 @@ function endViolations(
   return violations;
 }
 
-/** A receiver that sorts by sequence and drops repetitions by id sees every number once. */
+/** A receiver that sorts by sequence and drops duplicates by id sees every number once. */
 function sequenceViolations(world: StreamWorld): string[] {
   const bySequence = new Map<number, string>();
   const violations: string[] = [];
@@ -116,7 +119,7 @@ const allOf = (rule: Rule) => seeds.slice(0, isNight ? Infinity : 100).flatMap((
 const breaksWith = (forget: (state: DeliveryState) => void) =>
   seeds.some((seed) => play(seed, sampleRule("webhook"), forget).length > 0);
 
-describe("one stream through crashes, lost answers and failed writes", () => {
+describe("one stream through crashes, lost responses and failed writes", () => {
   test.each(["webhook", "commitStatus"] as const)("%s, latest: in git order, and the final state is reported", (type) => {
     expect(allOf(sampleRule(type)).slice(0, 5)).toEqual([]);
   });
@@ -125,7 +128,7 @@ describe("one stream through crashes, lost answers and failed writes", () => {
     expect(allOf(sampleRule("webhook", { order: "every" })).slice(0, 5)).toEqual([]);
   });
 
-  test("counter-test: compared with the acknowledged cursor alone, the order breaks", () => {
+  test("counter-test: comparing only with the acknowledged cursor breaks the order", () => {
     const forget = (state: DeliveryState) => {
       for (const stream of state.streams.values()) if (stream.head.phase !== "storing") changeStream(stream, { possible: [] });
     };

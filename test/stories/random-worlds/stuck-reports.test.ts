@@ -7,7 +7,7 @@ import type { NotificationReport } from "../../../src/core/state/core-effect.ts"
 
 const spec = { destinations: [{ name: "status", github: { commitStatus: {} } }] };
 
-/** What the Notification's status, the metric and `explain` say. */
+/** What the Notification's status, the metric and `explain` show. */
 function shown({ state, world }: Monorepo, name: string) {
   const [known] = state.notifications.known.values();
   const { failing, streams } = JSON.parse(known!.reported) as NotificationReport;
@@ -58,7 +58,7 @@ test("a report that waits for history after an error shows within a minute, also
   expect(shown(played, "app0")).toEqual(nothing);
 });
 
-test("a report that waits for the write budget says so, with the remedy", async () => {
+test("a report that waits for the write budget shows that reason and the remedy", async () => {
   const played = await Monorepo.start({ gitRepos: 40, spec });
   for (let merges = 0; merges < 3; merges += 1) {
     played.merge(["app0"]);

@@ -11,11 +11,11 @@ test.each([
   [4, "dead"],
   [11, "slow"],
   [13, "rate-limited"],
-])("world %i reports the same beside a tenant whose server is %s", async (seed, manner) => {
+])("world %i has the same reports next to a tenant whose server is %s", async (seed, manner) => {
   const alone = await play({ seed });
   const { world: beside, server } = await playWithTenant({ seed, endMs: alone.nowMs });
   expect([server.manner, server.asked > 0]).toEqual([manner, true]);
-  // Only a tenant whose BundleDeployments count gets ready.
+  // The tenant becomes ready only if its BundleDeployments are counted.
   expect([...server.events]).toContain("GitRepoReady");
   expect(tenantsApart({ without: alone, beside, endMs: alone.nowMs })).toEqual([]);
 });
@@ -27,7 +27,7 @@ test("a report that is stuck names its own host's error, and never that of a ten
   expect([[...errors], violations]).toEqual([["GitHub"], []]);
 });
 
-test("a tenant's server that answers for all is found", async () => {
+test("detects it if every namespace uses the history from a tenant's server", async () => {
   const { violations } = await judgeWorld({ seed: 7, seams: sabotages["tenant-answers-for-all"]!.seams });
   expect(violations.map((it) => it.promise)).toEqual(["tenants apart"]);
 });

@@ -32,7 +32,7 @@ export class TruthStory {
     this.#commit({ kind: "ok" });
   }
 
-  /** One thing that people, git hosts and networks do. */
+  /** Performs one action of a person, a git host or a network. */
   act(): void {
     const acts: readonly (() => void)[] = [
       () => this.#commit(this.#outcome()),
@@ -60,7 +60,7 @@ export class TruthStory {
     this.commitGood();
   }
 
-  /** True where the older commit is the newer one or an ancestor of it. */
+  /** True if the older commit is the newer one or an ancestor of it. */
   contains(newer: string, older: string): boolean {
     for (let sha: string | undefined = newer; sha !== undefined; sha = this.parents.get(sha)) if (sha === older) return true;
     return false;

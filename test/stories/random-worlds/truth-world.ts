@@ -20,7 +20,7 @@ export interface TruthWorldOptions {
   readonly pollingIntervalMs?: number;
   /** Jobs and agents take up to 40 s, so that every window outlasts the settle time. */
   readonly isSlow?: boolean;
-  /** GitHub answers which commit is the branch's head. */
+  /** GitHub reports which commit is the branch's head. */
   readonly hasGitHub?: boolean;
 }
 
@@ -37,7 +37,7 @@ export interface TruthReport {
 }
 
 const startMs = Date.UTC(2026, 10, 23, 12);
-/** Watches of different kinds are not in step: up to 250 ms were seen (fleet-facts §1.3). */
+/** Watches of different kinds are not synchronized: lags of up to 250 ms were seen (fleet-facts §1.3). */
 const watchLagMaxMs = 250;
 const clusters = ["c1", "c2", "c3"];
 const slowTimings: FleetTimings = {
@@ -48,9 +48,9 @@ const slowTimings: FleetTimings = {
 };
 
 /**
- * Plays a random story in the simulated Fleet, with the product's own inventory, `updateMemory` and `evaluateRollout` watching,
- * and the truth beside it: whenever `evaluateRollout` first says "ready" of a commit, that commit or a descendant of it must be
- * what every cluster really holds.
+ * Runs a random story in the simulated Fleet, observed by the product's own inventory, `updateMemory` and `evaluateRollout`, and
+ * compares the verdicts with the ground truth. Whenever `evaluateRollout` first returns "ready" for a commit, every cluster must
+ * really run that commit or a descendant of it.
  */
 export function playTruthStory(options: TruthWorldOptions): TruthReport {
   const { seed, pollingIntervalMs = 2_000 } = options;
@@ -78,7 +78,7 @@ export function playTruthStory(options: TruthWorldOptions): TruthReport {
   };
   const acts = 3 + Math.floor(random() * 12);
   for (let act = 0; act < acts; act += 1) {
-    // Often in the middle of a rollout, now and then after it.
+    // Often in the middle of a rollout, sometimes after it.
     pass(nowMs + Math.floor(random() * (random() < 0.7 ? 4_000 : 40_000)));
     story.act();
   }
@@ -127,7 +127,7 @@ class Watcher {
     return Math.min(this.#wakeMs, ...next);
   }
 
-  /** Applies the received changes and judges again. */
+  /** Applies the received changes and evaluates again. */
   look(nowMs: number): void {
     let uid = this.#nowMs(nowMs);
     if (uid === "" && nowMs >= this.#wakeMs) uid = this.#memory.key?.gitRepoUid ?? "";
@@ -155,7 +155,7 @@ class Watcher {
     return { lies: this.#lies, last, head, isTrue: this.#isTrue(head), successes: this.#successes };
   }
 
-  /** Applies what is due; returns the GitRepo's uid where it was touched. */
+  /** Applies the changes that are due. Returns the GitRepo's uid if it was affected. */
   #nowMs(nowMs: number): string {
     let touched = "";
     for (const queue of this.#late.values()) {

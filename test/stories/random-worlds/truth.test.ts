@@ -13,7 +13,7 @@ function liars(reports: readonly (TruthReport & { readonly seed: number })[]): {
   return reports.filter(({ lies }) => lies.length > 0).map(({ seed, lies }) => ({ seed, lies }));
 }
 
-describe("random stories in the simulated Fleet: commits good and bad, reverts, force-pushes, pins, pauses, webhooks, agents that go", () => {
+describe("random stories in simulated Fleet: bad commits, reverts, force-pushes, pins, pauses, webhooks, offline agents", () => {
   test.each([
     ["polling every 2 s", {}],
     ["with GitHub confirming the branch's head", { hasGitHub: true }],
@@ -27,7 +27,8 @@ describe("random stories in the simulated Fleet: commits good and bad, reverts, 
       const reports = play(options);
       expect(liars(reports)).toEqual([]);
       for (const { seed, last, head, isTrue } of reports) {
-        // At the end the head is everywhere, or (after the revert of what was applied in part) Fleet itself says that it is not.
+        // At the end, every cluster runs the head, or (after the revert of a partly applied commit) Fleet itself reports that it
+        // does not.
         expect({ seed, isReady: last.commit === head && last.phase === "ready" }).toEqual({ seed, isReady: isTrue });
       }
       expect(reports.filter(({ isTrue }) => isTrue).length).toBeGreaterThan(stories * 0.9);
@@ -35,11 +36,11 @@ describe("random stories in the simulated Fleet: commits good and bad, reverts, 
     },
   );
 
-  test("counter-test: without the settle time, a commit that becomes unhealthy late is called ready", () => {
+  test("counter-test: without the settle time, a commit that becomes unhealthy late is reported as ready", () => {
     expect(liars(play({ settleMs: 0 })).length).toBeGreaterThan(0);
   });
 
-  test("counter-test: without B and C, which Fleet's Job knows nothing of, clusters that have nothing yet are called ready", () => {
+  test("counter-test: without B and C, which Fleet's Job does not cover, still empty clusters are reported as ready", () => {
     const rule = { ...readyRule, bundle: {}, cluster: {} };
     expect(liars(play({ isSlow: true, rule }, 20)).length).toBeGreaterThan(10);
   });

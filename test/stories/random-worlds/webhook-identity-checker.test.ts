@@ -19,11 +19,11 @@ test("finds a message that is repeated after a later one, even with a known id",
   expect(findings([one, two, three, two], "log")).toEqual(["2 came after 3"]);
 });
 
-test("accepts that a request which its sender gave up arrives after a later one", () => {
+test("accepts a request that its sender abandoned, even if it arrives after a later one", () => {
   expect(findings([one, two, three, { ...two, isLate: true }])).toEqual([]);
 });
 
-test("the same message under another id is found, whatever the order", () => {
+test("finds the same message under another id, in any order", () => {
   expect(findings([one, { ...one, id: "another" }])).toEqual(["two ids at 1"]);
   expect(findings([one, { ...one, id: "another" }], "log")).toEqual(["two ids at 1"]);
 });

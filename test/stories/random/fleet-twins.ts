@@ -1,14 +1,14 @@
 import { verdictOf } from "../../../simulator/world/comment-table.ts";
 import type { DrawnFleet } from "./fleet.ts";
 
-// The law of fleets: how a repository is divided into GitRepos does not change who is blamed, or where a change is said to run.
-// Nor does a neighbour. It reads what people were told, and imports no product.
+// The law of fleets: neither the division of a repository into GitRepos nor a neighbour changes who is blamed, or where a change
+// is reported to run. This check reads only the reports, and imports no product code.
 
-/** What has been said of one pull request at a rest. */
+/** The reports about one pull request at a rest. */
 export interface Said {
   readonly number: number;
   readonly comments: string;
-  /** Those of its merge commit. */
+  /** The statuses of its merge commit. */
   readonly statuses: readonly { readonly state: string; readonly description: string }[];
   /** The chat's messages since the last rest, whatever they are about. */
   readonly chat: readonly Readonly<Record<string, unknown>>[];
@@ -34,12 +34,12 @@ export function fleetDifferences(drawn: FleetTwin, plain: FleetTwin): readonly s
   });
 }
 
-/** Repeats count. If two GitRepos each claim all of prod, each has claimed the other's cluster. */
+/** Duplicates count. If two GitRepos each claim all of prod, each has claimed the other's cluster. */
 function surplus(claims: readonly string[], others: readonly string[]): readonly string[] {
   return others.reduce((left, it) => (left.includes(it) ? left.toSpliced(left.indexOf(it), 1) : left), claims);
 }
 
-/** A GitRepo that is late has its own message, so it does not count how often somebody is blamed. */
+/** A GitRepo that is late has its own message, so the number of times that somebody is blamed is ignored. */
 export function* blameIn({ number, comments, statuses, chat }: Said): Iterable<string> {
   if (verdictOf(comments).startsWith("❌")) yield "is blamed in its comment";
   if (comments.includes(`@author${number} `)) yield "is blamed with a mention in a comment";
@@ -47,7 +47,10 @@ export function* blameIn({ number, comments, statuses, chat }: Said): Iterable<s
   if (JSON.stringify(chat).includes(`<@U${number}>`)) yield "is blamed in the chat";
 }
 
-/** One GitRepo has one status for all clusters, and one row for a stage. So several count only if they all say that it runs. */
+/**
+ * A single GitRepo has one status for all clusters, and one row per stage. So several statuses or rows count only if they all
+ * report the change as deployed.
+ */
 function* placesIn({ number, comments, statuses, chat, places }: Said, stages: DrawnFleet["stages"]): Iterable<string> {
   const texts = {
     "its comment": [verdictOf(comments)].filter((it) => it.startsWith("✅")),

@@ -3,7 +3,7 @@ import type { EstateGitRepo } from "../bundles/estate.ts";
 
 const divisions = ["one GitRepo", "a GitRepo for each app", "a GitRepo for each cluster"] as const;
 
-/** Where a random story plays. */
+/** The fleet in which a random story runs. */
 export interface DrawnFleet {
   readonly division: (typeof divisions)[number];
   /** By cluster, from c1 on. */
@@ -12,7 +12,7 @@ export interface DrawnFleet {
   readonly hasNeighbour: boolean;
 }
 
-/** What the stories of every kind can be given. */
+/** The options that every kind of story accepts. */
 export interface Playing<World> {
   /** Replaces parts of the seed's fleet. */
   readonly fleet?: Partial<DrawnFleet>;
@@ -22,10 +22,10 @@ export interface Playing<World> {
 
 export const undividedAndAlone = { division: "one GitRepo", hasNeighbour: false } as const;
 
-/** Gives each stage one to three clusters. The divisions take turns, so that any three seeds in a row have them all. */
+/** Gives each stage one to three clusters. The divisions rotate, so that any three consecutive seeds cover them all. */
 export function drawFleet(seed: number, stages: readonly string[], given: Partial<DrawnFleet> = {}): DrawnFleet {
   const dice = new Dice(seed).fork("fleet's shape");
-  // Each cluster costs time, so most of the further ones go to production.
+  // Each cluster costs time, so most of the additional ones go to production.
   const further = stages.flatMap((it) => [it, it].filter(() => dice.chance(it === "prod" ? 0.6 : 0.2)));
   return {
     division: divisions[seed % divisions.length]!,
@@ -35,7 +35,7 @@ export function drawFleet(seed: number, stages: readonly string[], given: Partia
   };
 }
 
-/** The options of an estate whose apps lie in these folders below `apps`. */
+/** The options of an estate whose apps are in these folders below `apps`. */
 export function estateOf({ division, stages, hasNeighbour }: DrawnFleet, apps: readonly string[]) {
   const gitRepos: readonly EstateGitRepo[] = {
     "one GitRepo": [{ name: "house", paths: ["apps"] }],

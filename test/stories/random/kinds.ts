@@ -18,14 +18,14 @@ export interface Judged {
   readonly trace?: readonly string[];
 }
 
-/** A twin doubles the time, so only each fifth story has one. */
+/** A twin doubles the time, so only every fifth story has one. */
 async function playAppsAndTwin(seed: number): Promise<Judged> {
   const withTargets = await playApps(seed);
   if (withTargets.findings.length > 0 || seed % 5 !== 3) return withTargets;
   return { ...withTargets, findings: differences(withTargets, await playApps(seed, { hasStages: false })) };
 }
 
-/** Most twins have the plainest fleet. The others have the same fleet, and targets. */
+/** Most twins use the simplest fleet. The others use the same fleet, with targets. */
 async function playPromotionsAndTwin(seed: number): Promise<Judged> {
   const drawn = await playPromotions(seed);
   const isPlain = drawn.fleet.division === undividedAndAlone.division && !drawn.fleet.hasNeighbour;

@@ -3,7 +3,7 @@ import { playStory } from "../edits/play-edits.ts";
 import type { Step, Story } from "../edits/story.ts";
 
 export interface Shown {
-  /** Plays the shortest story, and returns what people were told. */
+  /** Runs the shortest story, and returns what was reported. */
   readonly play: () => Promise<readonly string[]>;
   readonly wrong: RegExp;
   /** A finding, and the acts of a random story that it needs. */
@@ -120,7 +120,7 @@ export const shownByEdits = {
     ],
   },
   "paged-again-after-a-new-target-and-a-restart": {
-    // No shorter story is known: the same acts seldom show it.
+    // No shorter story is known: the same acts rarely reproduce the fault.
     play: async () => (await playStory(drawStory(9_044))).findings,
     wrong: /^repeated page: the app pay/m,
     finding: "repeated page: the app pay, down since 15:50:15, paged us/platform at 16:00:20, 16:08:17",

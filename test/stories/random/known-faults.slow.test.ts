@@ -114,7 +114,7 @@ const shown: Readonly<Record<keyof typeof knownStoryFaults, Shown>> = {
     acts: ["a GitRepo for each app;", "the Bundle of cart is deleted;", "c2 loses its label;"],
   },
   "unchanged-for-a-bundle-that-returns": {
-    // No shorter story is known: the same acts seldom show it.
+    // No shorter story is known: the same acts rarely reproduce the fault.
     play: async () => (await playMishaps(111_019)).findings,
     wrong: /hears of another GitRepo/,
     finding: 'a change hears of another GitRepo: #3 of pay has "success: No changes" and ""',

@@ -4,7 +4,10 @@ import type { Kind } from "./kinds.ts";
 interface KnownFault {
   readonly kind: Kind;
   readonly finding: RegExp;
-  /** Whether the story has the fault's situation. It gets one line for each act, and what the finding's groups have matched. */
+  /**
+   * Whether the story meets the fault's conditions. It receives one line for each act, and the groups that matched in the
+   * finding.
+   */
   readonly appliesTo: (story: string, groups: readonly string[]) => boolean;
 }
 

@@ -25,7 +25,7 @@ test.each(Object.entries(seeds).flatMap(([kind, all]) => all.map((seed) => [kind
   },
 );
 
-test("the nightly workflow plays each kind", () => {
+test("the nightly workflow runs each kind", () => {
   const { jobs } = parse(readFileSync(new URL("../../../.github/workflows/nightly.yaml", import.meta.url), "utf8"));
   expect(jobs.stories.strategy.matrix.kind).toEqual(Object.keys(kinds));
 });

@@ -2,7 +2,7 @@ import { expect } from "vitest";
 import type { OnCall } from "../apps/on-call.ts";
 import type { Judged } from "./kinds.ts";
 
-/** Plays up to twelve stories until one has the finding. `first` is a seed that was last known to show it. */
+/** Runs up to twelve stories until one has the finding. `first` is the seed that was last known to produce it. */
 export async function expectFound(finding: RegExp, play: (seed: number) => Promise<Judged>, first = 1): Promise<void> {
   const findings: string[] = [];
   for (let seed = first; seed < first + 12 && !findings.some((it) => finding.test(it)); seed += 1)
@@ -10,7 +10,7 @@ export async function expectFound(finding: RegExp, play: (seed: number) => Promi
   expect(findings).toContainEqual(expect.stringMatching(finding));
 }
 
-/** The receivers get another text than Signalman has sent. */
+/** Alters the text between Signalman and the receivers. */
 export const altering = (pattern: RegExp, replacement: string) => (it: OnCall) => {
   const { receiver } = it.stage;
   it.stage.receiver = (request, take) => receiver({ ...request, body: request.body.replace(pattern, replacement) }, take);

@@ -3,7 +3,7 @@ import { buildGitRepoApps } from "../../../src/core/history/queries/apps.ts";
 import { buildBundleApps } from "../../../src/core/history/queries/bundle-apps.ts";
 import { besideGitea } from "./beside-gitea.ts";
 
-test("outside: an app keeps its name when it is the last and when its folder moves, and has no version in between", async () => {
+test("outside: an app keeps its name as the only app left and when its folder moves, and has no version in between", async () => {
   const { historiesAt, requests } = await besideGitea("outside", "history");
   const shownAt = (ms: number) =>
     buildBundleApps(buildGitRepoApps(historiesAt(ms / 1_000)))

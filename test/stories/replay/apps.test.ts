@@ -50,7 +50,7 @@ test("crash: a crash loop shows long before the commit is degraded", async () =>
   `);
 });
 
-test("worse: an app that was edited, and whose Deployment is then deleted, has the present cause", async () => {
+test("worse: an app that was edited, and whose Deployment is then deleted, shows the current cause", async () => {
   const textAt = async (second: number) => askHistory("status", (await recordedMoment("worse", second)).histories).text();
   expect(await textAt(2_240)).toContain("Deployment worse-prod/pay differs in spec.replicas (on prod1)");
   const later = await textAt(2_300);

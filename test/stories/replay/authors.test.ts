@@ -5,7 +5,7 @@ import { everyCluster } from "../../support/workloads/downstream.ts";
 import { podWith } from "../../support/workloads/pods.ts";
 import { heardIn } from "./heard.ts";
 
-test("hotfix: a merge behind a broken fleet.yaml hears who holds it up, and calls nobody", async () => {
+test("hotfix: a merge behind a broken fleet.yaml shows who blocks it, and does not page", async () => {
   const { all, texts } = await heardIn("hotfix");
   expect([...texts("status #4 (prod)"), ...texts("comment #4"), ...texts("mention #4")]).toMatchInlineSnapshot(`
     [
@@ -19,7 +19,7 @@ test("hotfix: a merge behind a broken fleet.yaml hears who holds it up, and call
   expect(meanwhile.sort()).toEqual(["comment #4", "head #4 (prod)", "status #4 (prod)"]);
 });
 
-test("storm: a change that breaks five apps names them all, and a later failure of one is not shared with it", async () => {
+test("storm: a change that breaks five apps names them all, and is not blamed for a later failure of one", async () => {
   const { texts } = await heardIn("storm");
   for (const where of ["status #1 (prod)", "head #1 (prod)"])
     expect(texts(where).at(-1)).toMatch(/^failure: cart, gateway, mailer, search, wiki failed/);
@@ -33,7 +33,7 @@ test("storm: a change that breaks five apps names them all, and a later failure 
   expect(texts("mention #1")).toEqual([]);
 });
 
-test("twostages: the changes for dev and for prod in one rollout are each told in their own stage", async () => {
+test("twostages: the changes for dev and for prod in one rollout are each reported in their own stage", async () => {
   const { texts } = await heardIn("twostages");
   const chat = texts("slack").filter((it) => /1\.3\.0|Promote/.test(it));
   expect([...texts("comment #5"), ...texts("comment #6"), ...chat]).toMatchInlineSnapshot(`
@@ -47,7 +47,7 @@ test("twostages: the changes for dev and for prod in one rollout are each told i
   expect([texts("status #5 (prod)"), texts("status #6 (dev)").at(-1)]).toEqual([[], "success: No changes"]);
 });
 
-test("pin: a pin that ends a failure is a rollback, and an app that returns cites its own pull request", async () => {
+test("pin: a pin that resolves a failure is a rollback, and an app that returns cites its own pull request", async () => {
   const { texts } = await heardIn("pin");
   expect(texts("slack").slice(3)).toMatchInlineSnapshot(`
     [

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { besideGitea } from "./beside-gitea.ts";
 
-test("a failed pull request that Gitea's button reverts is never called deployed", async () => {
+test("a failed pull request that Gitea's button reverts is never reported as deployed", async () => {
   const { versions, rows, heads, webhooks } = await besideGitea("button", "audit");
   expect(rows).toEqual({ 1: ["button | ↩️ Reverted by #2 | 373fd15 | 1/1"], 2: ["button | ✅ Deployed | 373fd15 | 1/1"] });
   expect(versions[1]?.join()).not.toContain("Deployed");

@@ -68,7 +68,7 @@ export async function besideGitea(
 
 function commentVersions(requests: readonly ReplayedRequest[]): BesideGitea["versions"] {
   const versions: Record<number, (readonly string[])[]> = {};
-  // The assumed Gitea numbers all that is posted to it from 1, and an edit names only that id.
+  // The mock Gitea numbers all POST requests from 1, and an edit contains only that id.
   const posted = requests.filter(({ request }) => request.url.includes("/api/v1/") && request.method === "POST");
   for (const { request } of requests) {
     const [, id] = /\/issues\/comments\/(\d+)$/.exec(request.url) ?? [];
@@ -79,7 +79,7 @@ function commentVersions(requests: readonly ReplayedRequest[]): BesideGitea["ver
   return versions;
 }
 
-/** Leaves out the table's head, links, markers, the namespace, empty cells and the time. */
+/** Omits the table header, links, markers, the namespace, empty cells and the time. */
 function rowsOf(comment: string): readonly string[] {
   const plain = comment
     .replaceAll(/<!--.*?-->|`/gs, "")
@@ -101,7 +101,7 @@ function webhookLine({ event, gitRepo, commit, request }: ReplayedRequest): stri
   return [event, gitRepo.split("/")[1], commit.slice(0, 7), ...pullRequests.map((it) => `#${it.number}`)].join(" ");
 }
 
-/** A replayed write shows only the newest rollouts. The older ones are those of the write before it. */
+/** A replayed write shows only the newest rollouts. The older ones are taken from the previous write. */
 function historiesIn(requests: readonly ReplayedRequest[]): readonly RolloutHistory[] {
   const withOlder = <History extends Pick<RolloutHistory, "rollouts">>(now: History, before?: History): History => {
     const older = before?.rollouts.filter((it) => it.startedMs < now.rollouts.at(-1)!.startedMs) ?? [];

@@ -5,7 +5,7 @@ interface Failed {
   readonly data: { readonly rollout: { readonly failure: { readonly standingSinceTime: string; readonly causeCommit: string } } };
 }
 
-test("a crash loop is that of the last change before it, whatever commit comes during its grace", async () => {
+test("a crash loop is blamed on the last change before it, even if a commit arrives during its grace period", async () => {
   const { requests } = await besideGitea("crash", "audit");
   const failed = requests.filter((it) => it.event === "GitRepoFailed");
   const causes = failed

@@ -37,7 +37,7 @@ test("off: a failed change that is switched off elsewhere is not green, for any 
   expect(columnsOf(askHistory("history", it.historiesAt(), { name: "q" }), "OUTCOME")[1]).toBe("failed");
 });
 
-test("over: a change of one overlay is no change of the other stages", async () => {
+test("over: a change to one overlay does not count as a change to the other stages", async () => {
   const it = await besideGitea("over", "divided");
   expect([1, 2, 3, 4].map((number) => wordsOf(it, number))).toEqual([
     "dev ✅ Deployed; later changed by #2",
@@ -63,7 +63,7 @@ test("edits: a setting that is tuned or moved stays deployed", async () => {
   ]);
 });
 
-test("deps: a wrong dependsOn is told within a minute, though no id changes", async () => {
+test("deps: a wrong dependsOn is reported within a minute, although no id changes", async () => {
   const it = await besideGitea("deps");
   const told = it.requests.find(({ request }) => request.url.endsWith("/issues/1/comments"))!;
   expect(JSON.stringify(told.request.body)).toContain("bundle database does not exist");
@@ -99,7 +99,7 @@ test("vers: each cluster has its own version", async () => {
   expect(it.requests.filter(({ request }) => JSON.stringify(request.body).includes(": app `1.0.0` → `1.1.0`"))).toHaveLength(3);
 });
 
-test("tags: a key that the chart does not read is only said to be set", async () => {
+test("tags: a key that the chart does not read is reported only as set in values", async () => {
   const status = askHistory("status", (await besideGitea("tags", "divided")).historiesAt(), { view: { width: 160 } });
   expect(status.text().match(/1\.4\.0(?! on dev).{0,16}/g)).toEqual(["1.4.0 (set in values)"]);
 });

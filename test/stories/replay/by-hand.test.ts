@@ -7,7 +7,7 @@ const statesOf = ({ versions }: BesideGitea, number: number) => versions[number]
 test("hand: a failed pull request that is undone by hand is reverted, and one that is fixed is deployed", async () => {
   const played = await besideGitea("hand", "audit");
   expect([1, 3, 7, 8].map((it) => statesOf(played, it))).toEqual([
-    // #3 brings back the line of #1 that failed, but not its other line. So #1 stays reverted, and hears nothing more.
+    // #3 restores the line of #1 that failed, but not its other line. So #1 stays reverted, and gets no further update.
     ["❌ Failed", "↩️ Reverted by #2"],
     ["❌ Failed", "✅ Deployed, after #4"],
     undefined,
@@ -24,7 +24,7 @@ test("hand: a failed pull request that is undone by hand is reverted, and one th
   ]);
 });
 
-test("twoapps: the undoing by hand counts for its own app, and docs beside a broken change hear nothing", async () => {
+test("twoapps: a manual revert counts for its own app, and a docs change next to a broken change gets no report", async () => {
   const played = await besideGitea("twoapps", "audit");
   expect(played.versions[5]?.flat()).toEqual([
     "mono-pay | ❌ Failed | 76d24b4 | 0/1",

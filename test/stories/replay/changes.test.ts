@@ -34,7 +34,7 @@ describe("what a real Fleet's commits changed", () => {
     expect(second?.compareUrl).toBe(`https://gitea.example.com/acme/keep/compare/${first?.commit}...${second?.commit}`);
   });
 
-  test("canary: a change of staging's values is none for production", async () => {
+  test("canary: a change to staging's values does not count as a change to production", async () => {
     const events = eventsOf(await besideGitea("canary", "stages"), "chat").filter((it) => it.commit.startsWith("60ef9cf"));
     expect(Object.fromEntries(events.map((it) => [it.target.name, lineOf(it)]))).toMatchObject({
       staging: "60ef9cf since 43f8dbb: ~canary-app",

@@ -20,7 +20,7 @@ test("canary: staging comes first with its bundle, and production has no changes
   expect(bodiesOf(played).join()).not.toContain("not changed");
 });
 
-test("over: with stages, the first text of a comment is complete, and the chat does not take dev's overlay for a change of prod", async () => {
+test("over: with stages, a comment's first text is complete, and the chat does not report dev's overlay for prod", async () => {
   const played = await besideGitea("over", "divided", "brief");
   expect(played.versions[2]?.[0]?.join()).toMatch(/dev \| ✅.*test \| ✅.*prod \| ✅/);
   const texts = played.requests.flatMap((it) => (it.request.body as { text?: string }).text ?? []);

@@ -18,10 +18,10 @@ const texts = new Set(
   }),
 );
 
-/** The room that a status, a message and a summary have for an error. */
+/** The space that a status, a message and a summary have for an error. */
 const rooms = [80, 90, 102, 120, 200, 260];
 
-/** As in a status: the error is shortened for the message, gets its bundle's name, and is cut to the room that is left. */
+/** As in a status: the error is shortened for the message, gets its bundle's name, and is truncated to the remaining space. */
 const shown = (text: string, room: number) =>
   truncateError(formatCause(parseBundleCause({ bundle: "mono-infra-infra-logs", message: shortenError(text, 200) })!), room);
 
@@ -34,7 +34,7 @@ test("every recorded error fits, and keeps the name of its bundle", () => {
     }
 });
 
-test("a refused field keeps its name, its value and the start of the cause", () => {
+test("a rejected field keeps its name, its value and the start of the cause", () => {
   const refusal =
     /is invalid: \[?(?:\S+\.)??((?:[\w[\]]+\.)?[\w[\]]+): (?:Invalid value|Forbidden): (?:("[^"]*"|-?\d+): |\{\S*\}: )?(\w+)/;
   const kept = [...texts].flatMap((text) => {

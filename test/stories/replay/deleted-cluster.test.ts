@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { RecordedChange, Recording } from "../../../src/commands/replay/recording.ts";
 import { heardIn } from "./heard.ts";
 
-/** At this time of the recording edge, west is deleted. It has been silent for 11 minutes, and #4 waits for it. */
+/** The time in the recording edge at which west is deleted. It has been offline for 11 minutes, and #4 is waiting for it. */
 const deletedMs = 5_168_000;
 
 /** From the deletion on, each of these kinds is seen a minute later than the kind before it. */

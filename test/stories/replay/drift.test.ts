@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { besideGitea } from "./beside-gitea.ts";
 
-test("after `kubectl scale`, the last pull request is told that it was changed outside git, until a sync undoes that", async () => {
+test("after `kubectl scale`, the last pull request is reported as changed outside git, until a sync undoes that", async () => {
   const { requests, versions } = await besideGitea("drift");
   expect(versions[1]).toEqual([
     ["drift | ✅ Deployed | a49f427 | 1/1"],
@@ -23,7 +23,7 @@ test("after `kubectl scale`, the last pull request is told that it was changed o
   expect(JSON.stringify(requests.filter((it) => it.destination === "pr").map((it) => it.request.body))).not.toMatch(/failed/i);
 });
 
-test("its comment offers the entry of comparePatches", async () => {
+test("its comment suggests the comparePatches entry", async () => {
   const bodies = (await besideGitea("drift")).requests.map((it) => (it.request.body as { body?: string }).body);
   const [, yaml = ""] = /edited them manually.*```yaml\n(.*?)```/s.exec(bodies.join()) ?? [];
   const resource = { apiVersion: "apps/v1", kind: "Deployment", namespace: "drift-stg", name: "web" };

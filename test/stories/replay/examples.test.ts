@@ -24,9 +24,9 @@ const stagesWithDestinations = `${exampleOf("docs/guide/stages.md")}
     - { name: pr, github: { pullRequestComment: {} } }
 `;
 
-/** What a reader who copied the example would not want. */
+/** Finds problems that a reader who copied the example would have. */
 function faultsOf({ requests, problems }: Played): readonly string[] {
-  // A webhook may comment on an issue of its own as often as it likes.
+  // A webhook may post any number of comments on its own issue.
   const marked = requests.filter((it) => bodyOf(it).body?.startsWith("<!-- signalman:"));
   const commented = marked.map((it) => it.request.url).filter((it) => it.endsWith("/comments"));
   const deployed = requests.filter((it) => bodyOf(it).event_type === "deployed");
@@ -47,27 +47,27 @@ test("the override for somebody else's repository stops every write to it", asyn
   expect([requests, problems]).toEqual([[], []]);
 });
 
-test.each(examples.filter((it) => !isExcluding(it)))("$file:$line works beside the README's install", async ({ text }) => {
+test.each(examples.filter((it) => !isExcluding(it)))("$file:$line works together with the README's install", async ({ text }) => {
   expect(faultsOf(await playBesideInstall(text, "failure"))).toEqual([]);
 });
 
-test("a dispatch that calls a failure deployed would be found", async () => {
+test("detects a dispatch that reports a failure as deployed", async () => {
   const text = exampleOf("docs/recipes/github-actions.yaml").replace(/ +events: .*\n/, "");
   expect(faultsOf(await playBesideInstall(text, "failure"))).toEqual(["a failure is dispatched as deployed"]);
 });
 
-describe("the stages under a name of their own", () => {
+describe("the stages under a different name", () => {
   const renamed = stagesWithDestinations.replace("name: deployments", "name: stages");
 
-  test("double the comment, but contest no status while every cluster is in a target", async () => {
+  test("duplicate the comment, but cause no status conflict while every cluster is in a target", async () => {
     expect(faultsOf(await playBesideInstall(renamed, "failure"))).toEqual(["a second comment"]);
   });
 
-  test("make one comment if they override the install", async () => {
+  test("produce one comment if they override the install", async () => {
     expect(faultsOf(await playBesideInstall(`${renamed}  overrides: deployments\n`, "failure"))).toEqual([]);
   });
 
-  test("contest the status of a cluster outside of all targets, and are told the name to use", async () => {
+  test("conflict on the status of a cluster outside all targets, and the error gives the name to use", async () => {
     const { problems } = await playBesideInstall(renamed.replace("env: staging", "env: test"), "failure");
     expect(problems).toEqual([expect.stringMatching(/set "overrides: deployments".*\[ContextConflict\]/)]);
   });
@@ -107,7 +107,7 @@ test.each([
   ["red-or-pending", "hpa", "see fleet-agent's log"],
   ["stages", "canaryval", "held back behind partition staging"],
   ["stages", "canaryraw", "held back because staging failed"],
-])("%s.md quotes what the guide's stages say in the recording %s: %s", async (page, name, words) => {
+])("%s.md quotes what the guide's stages report in the recording %s: %s", async (page, name, words) => {
   const path = `test/recordings/stages/${name}`;
   const args = [`${path}.jsonl.gz`, "--commits", `${path}.commits.jsonl`, "--github-confirms", "--notification", "-"];
   const { stdout } = await runCommand(replayCommand, args, stagesWithDestinations);

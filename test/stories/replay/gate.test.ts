@@ -10,7 +10,7 @@ function statuses({ requests }: BesideGitea, destination: string, sha: string): 
     .map(({ state, description }) => `${state}: ${description}`);
 }
 
-test("a healthy commit passes by the time that its gate names first, although the cluster checks in nine minutes later", () => {
+test("a healthy commit passes by the time that its gate first announced, although the check-in is nine minutes later", () => {
   expect(statuses(promo, "gate", "2b5f0c2")).toMatchInlineSnapshot(`
     [
       "pending: Waiting for the commit to be healthy on every cluster for 2m",
@@ -20,7 +20,7 @@ test("a healthy commit passes by the time that its gate names first, although th
   `);
 });
 
-test("in a real crash loop the gate names the cause once, and keeps it through the healthy rounds", () => {
+test("in a real crash loop the gate names the cause once, and keeps it during the healthy intervals", () => {
   expect(statuses(promo, "gate", "74eec73")).toMatchInlineSnapshot(`
     [
       "pending: Waiting for the commit to be healthy on every cluster for 2m",
@@ -31,7 +31,7 @@ test("in a real crash loop the gate names the cause once, and keeps it through t
   `);
 });
 
-test("a real crash loop does not pass by unreadyGrace, although each of its dips is shorter", () => {
+test("unreadyGrace does not let a real crash loop pass, although each unready interval is shorter", () => {
   expect(statuses(promo, "graced", "74eec73")).toMatchInlineSnapshot(`
     [
       "pending: Waiting for the commit to be healthy on every cluster for 2m",
@@ -43,7 +43,7 @@ test("a real crash loop does not pass by unreadyGrace, although each of its dips
   `);
 });
 
-test("a Pod that is down for 6 s does not show: the gate's time restarts only at the next crash", () => {
+test("a Pod that is down for 6 s goes unnoticed: the gate's timer restarts only at the next crash", () => {
   const restarted = promo.requests.find((it) => JSON.stringify(it.request.body).includes("Timer restarted"));
   // The Pod was down from second 1,280 of the recording to 1,286, and again from 1,336.
   expect(Math.floor((restarted?.ms ?? 0) / 10_000) * 10).toBe(1_340);

@@ -9,7 +9,7 @@ import { recordingsFolder } from "./replayed.ts";
 const recording = await readRecording(`${recordingsFolder}/stages/lone.jsonl.gz`);
 const displayName = "management.cattle.io/cluster-display-name";
 
-/** Where the chat and the pager say that the app failed, with another name for the GitRepo and other labels in place of `env`. */
+/** Where the chat and the pager report the app's failure, if the GitRepo has another name and other labels replace `env`. */
 async function failures(gitRepo: string, labels: object) {
   const edit = (text: string) =>
     text.replaceAll(/\bsap\b/g, gitRepo).replace('"env":"prod"', JSON.stringify(labels).slice(1, -1));
@@ -44,14 +44,14 @@ test.each([
   [displayName, "dev-01", "dev"],
   ["tier", "dev", "dev"],
   ...["non-production", "nprd", "pprod", "stag"].map((it): [string, string, string] => ["env", it, it]),
-])("a cluster with %s: %s is %s, and pages nobody", async (key, value, stage) => {
+])("a cluster with %s: %s is %s, and does not page", async (key, value, stage) => {
   expect(await failures("sap", { [key]: value })).toEqual([`slack in ${stage}`]);
 });
 
-test.each(["lab", "demo", "perf"])("a cluster with env: %s stays in doubt, and pages", async (env) => {
+test.each(["lab", "demo", "perf"])("a cluster with env: %s has no known stage, and pages", async (env) => {
   expect(await failures("sap", { env })).toEqual(["pagerduty on c1", "slack on c1"]);
 });
 
-test("the target in fleet.yaml gives the stage if the cluster says nothing", async () => {
+test("the target in fleet.yaml gives the stage if the cluster indicates none", async () => {
   expect(await failures("sap", { [displayName]: "oslo" })).toEqual(["pagerduty in prod", "slack in prod"]);
 });

@@ -22,7 +22,7 @@ const notification = (name: string, spec: object) => ({
   spec,
 });
 
-/** All that people hear of a recording under `recommended=byApp`, with a chat, a pager and, by default, three targets. */
+/** All notifications for a recording under `recommended=byApp`, with a chat, a pager and, by default, three targets. */
 export async function heardIn(
   name: string,
   workloads?: ReplayOptions["workloads"],
@@ -51,7 +51,7 @@ export async function heardIn(
       ]),
     ),
   );
-  // The assumed Gitea numbers all that is posted to it from 1, and an edit names only that id.
+  // The mock Gitea numbers all POST requests from 1, and an edit contains only that id.
   const posted = requests.filter(({ request }) => request.url.includes("/api/v1/") && request.method === "POST");
   const all = requests.flatMap(({ ms, destination, target, request }): Heard | [] => {
     const { state, description, body = "", text, event_action: action, dedup_key: key } = request.body as Record<string, string>;
@@ -66,7 +66,7 @@ export async function heardIn(
   return { requests, all, texts: (where: string) => all.filter((it) => it.where === where).map((it) => it.text) };
 }
 
-/** What a reader sees of a comment without unfolding anything, in one line. */
+/** The text of a comment that is visible without expanding anything, on one line. */
 function plainText(markdown: string): string {
   const open = markdown.replaceAll(/<!--.*?-->|<details>[^]*?<\/details>|<sub>.*<\/sub>|^\|:.*|^#+ |[\\\u200b\u2060]/gm, "");
   return open.trim().replaceAll(/\s*\n\s*/g, " ⏎ ");

@@ -42,7 +42,7 @@ describe("production stays on 1.0.0 while the HelmOp moves to 1.1.0, and is prom
   const beforePromotion = { ...pinned, changes: pinned.changes.filter((it) => it.ms < promotedMs) };
   const ofProd = async (recording: Recording) => (await chat(recording, { targets })).filter((it) => it.includes("(prod)"));
 
-  test("a target reports its own version, and its promotion is news", async () => {
+  test("a target reports its own version, and also its promotion", async () => {
     const first = "hpin (prod): 1.0.0 deployed to 1/1 clusters";
     expect(await ofProd(beforePromotion)).toEqual([first]);
     expect(await ofProd(pinned)).toEqual([first, "hpin (prod): 1.1.0 deployed to 1/1 clusters"]);
@@ -71,7 +71,7 @@ describe("production stays on 1.0.0 while the HelmOp moves to 1.1.0, and is prom
   });
 });
 
-describe("a chart that runs well raises no alarm", () => {
+describe("a healthy chart raises no alarm", () => {
   const deployed = (version: string) => `shop: ${version} deployed to 1/1 clusters`;
 
   test.each([

@@ -44,7 +44,7 @@ async function pinnedBack(address: string, ...others: readonly object[]): Promis
   return sent;
 }
 
-test("a repository has a history only if an account of run could ask its host", async () => {
+test("a repository has a history only if run has an account that could query its host", async () => {
   const auth = { tokenSecretRef: { name: "gitlab", key: "token" } };
   const gitLab = { name: "status", gitlab: { apiUrl: "https://gitlab.example.com", auth, commitStatus: {} } };
   const relationsOf = (sent: readonly string[]) => new Set(sent.map((it) => it.split(" ")[1]));
@@ -75,7 +75,7 @@ async function ask(commits: readonly RecordedCommit[], question: { base: string;
   };
 }
 
-/** A real repository, and the commits file that the documented command makes of it. */
+/** A real repository, and the commits file that the documented command generates from it. */
 function gitRepository() {
   const cwd = temporaryFolder();
   const env = { PATH: process.env["PATH"], GIT_CONFIG_GLOBAL: "/dev/null", GIT_CONFIG_NOSYSTEM: "1" };
@@ -128,7 +128,7 @@ test("the documented command gives enough for pull requests, reverts, their reve
 });
 
 const shaOf = (place: number) => String(place).repeat(40);
-/** A straight history after the root, which is commit 0. */
+/** A linear history after the root, which is commit 0. */
 const straight = (...lines: readonly object[]) =>
   [{}, ...lines].map((it, place) =>
     recordedCommitSchema.parse({ sha: shaOf(place), parents: place ? [shaOf(place - 1)] : [], ...it }),
@@ -144,7 +144,7 @@ test("without a diff, a pull request's files count as changed, with unknown line
   expect((await upTo(3)).left).toEqual(["whole", "unknown", "whole"]);
 });
 
-test("a branch has the fast-forwards that led to it, and not one that left it", async () => {
+test("a branch includes the fast-forwards that led into it, but not one that led out of it", async () => {
   const merge = (number: number, head: string, base: string) => ({ number, head, base, headSha: shaOf(1) });
   const pullRequest = [
     merge(1, "fix", "test"),
@@ -160,7 +160,7 @@ test("the last commit that names a pull request merged it", async () => {
   expect(pullRequests).toMatchObject([{ number: 1, mergeCommit: shaOf(2) }]);
 });
 
-test("a wrong line of the commits file is refused with its field", async () => {
+test("an invalid line in the commits file is rejected, and the error names the field", async () => {
   const file = join(temporaryFolder(), "commits.jsonl");
   writeFileSync(file, '\n{"sha": "a", "parents": [], "pullRequest": {"number": 1, "files": "cart"}}\n');
   await expect(readCommits(file)).rejects.toThrow('commits.jsonl:2: not a commit: "files" is missing or invalid');

@@ -39,7 +39,7 @@ test("move: each stage fails and recovers, production pages, and an open alert s
   );
 });
 
-test("drop: the pull request that takes the app off production is told so, and the one before keeps its rows", async () => {
+test("drop: the pull request that removes the app from production reports that, and the previous one keeps its rows", async () => {
   expect(drop.versions[2]?.[0]).toEqual(["drop | prod | 🗑️ Removed | 43cd1f2 | 0/0"]);
   expect(drop.rows[1]).toEqual(stages.map((it) => `drop | ${it} | ✅ Deployed | 7e5352a | 1/1`));
   expect(
@@ -52,7 +52,7 @@ test("drop: the pull request that takes the app off production is told so, and t
   expect((await after.run(statusCommand, "--pull-request=1", "-o=wide")).stdout).toMatch(/prod +deployed  /);
 });
 
-/** What `status` says if the histories have stopped at one second, and Fleet is at another. */
+/** The output of `status` if the histories stopped at one second of the recording, and Fleet is at another. */
 async function shownBehind(
   [stoppedSecond, fleetSecond]: readonly [number, number],
   edit: object = {},
@@ -81,7 +81,7 @@ test.each([
   expect(await shownBehind(seconds, edit, "--pull-request=2")).toContain("The history is behind Fleet");
 });
 
-test("a history that is current has no remark, unless Fleet cannot read the repository", async () => {
+test("an up-to-date history has no note, unless Fleet cannot read the repository", async () => {
   expect(await shownBehind([1_705, 1_705])).not.toMatch(/Fleet|not /);
   const conditions = [{ type: "GitPolling", status: "False", message: "authentication required: https://bot:pw@example.com/a" }];
   expect(await shownBehind([1_705, 1_705], { conditions })).toContain(
@@ -89,7 +89,7 @@ test("a history that is current has no remark, unless Fleet cannot read the repo
   );
 });
 
-test("trouble that one stage's history explains leaves the others green", async () => {
+test("a problem that one stage's history explains leaves the other stages green", async () => {
   expect(await shownBehind([1_570, 1_570], { readyClusters: 2 })).not.toMatch(/ deployed /);
   expect(await shownBehind([1_564, 1_570], { readyClusters: 2 })).toMatch(/dev .* deployed /);
 });

@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import { heardIn } from "./heard.ts";
 
-// Trouble that no commit caused, as a real Fleet showed it. test/stories/mishaps has the same on the simulators.
+// Problems that no commit caused, recorded on a real Fleet. test/stories/mishaps has the same cases on the simulators.
 
 const heard = (name: string) => heardIn(name, undefined, { hasTargets: false });
 const headlines = (texts: readonly string[]) => texts.map((it) => it.split(/ · | ⏎ /)[0]);
 const verdicts = (texts: readonly string[]) => texts.filter((it) => !/^(?:pending|⏳)/.test(it));
 
-test("chart: the server of cache's chart is down, so cache fails and holds two changes up", async () => {
+test("chart: the server of cache's chart is down, so cache fails and blocks two changes", async () => {
   const { all, texts } = await heard("chart");
   expect(headlines(texts("slack")).slice(1)).toEqual([
     "✅ cart 1.0.0 → 1.1.0 is deployed to prod",
@@ -34,7 +34,7 @@ test.each([true, false])("chart: the change that ran before the forced sync stay
   expect(verdicts(aboutFirst)).toEqual(Array(3).fill(expect.stringMatching(/^(?:success: |✅ )cart 1\.1\.0 /)));
 });
 
-test("bundle: a Bundle that was deleted by hand pages, and Force Update ends that although Fleet loses a field", async () => {
+test("bundle: a manually deleted Bundle pages, and Force Update resolves the alert although Fleet loses a field", async () => {
   const { all, texts } = await heard("bundle");
   expect(texts("slack").slice(2)).toEqual([
     expect.stringMatching(/^❌ pay 1\.1\.0 is degraded in prod · its Bundle was deleted, although it is still in git\. [^·]*$/),
@@ -47,7 +47,7 @@ test("bundle: a Bundle that was deleted by hand pages, and Force Update ends tha
 });
 
 test.each([true, false])(
-  "label: the chat hears what left prod1, and no commit gets a success (targets: %s)",
+  "label: the chat is notified of what left prod1, and no commit gets a success (targets: %s)",
   async (hasTargets) => {
     const { all } = await heardIn("label", undefined, { hasTargets });
     const deployed = all.findIndex((it) => it.where === "slack");
@@ -58,18 +58,18 @@ test.each([true, false])(
   },
 );
 
-test("namesakes: the cart and the pay of another repository do not stand in for those that left prod1", async () => {
+test("namesakes: cart and pay from another repository are not mistaken for the apps that left prod1", async () => {
   const { texts } = await heard("namesakes");
   expect(headlines(texts("slack"))).toContain("🗑️ cart and pay are uninstalled from prod1");
 });
 
-test("owned: a ConfigMap that another bundle has adopted is not missing, and pages nobody", async () => {
+test("owned: a ConfigMap that another bundle has adopted is not missing, and does not page", async () => {
   const { texts } = await heard("owned");
   expect(texts("slack").at(-1)).toMatch(/^⚠️ cart 1\.0\.0 .* ConfigMap owned-prod\/shared has another owner \(on prod1\)$/);
   expect(texts("pagerduty")).toEqual([]);
 });
 
-test("lapse: an outage beside a failed Job is news, calls again, and is named first", async () => {
+test("lapse: an outage in addition to a failed Job is reported, pages again, and is listed first", async () => {
   const { texts } = await heard("lapse");
   expect(texts("slack").slice(1)).toEqual([
     expect.stringContaining("in dev · Job lapse-dev/a-warm: "),
@@ -79,21 +79,21 @@ test("lapse: an outage beside a failed Job is news, calls again, and is named fi
   expect(texts("pagerduty")).toEqual([trigger, `${trigger}+worse1`]);
 });
 
-test("zero: an app that was scaled to 0 pages nobody, and no text says that it runs", async () => {
+test("zero: an app that was scaled to 0 does not page, and no text reports it as running", async () => {
   const { all, texts } = await heard("zero");
   expect(headlines(texts("slack"))).toContain("⚠️ checkout 1.0.0 was changed outside git in prod");
   expect(texts("pagerduty").join()).not.toContain("checkout");
   expect(all.filter((it) => /\bruns?\b/.test(it.text))).toEqual([]);
 });
 
-test("hpa: the page about an autoscaler has no remark about a resource that is well", async () => {
+test("hpa: the page about an autoscaler has no note about a healthy resource", async () => {
   const { all, texts } = await heard("hpa");
   expect(texts("pagerduty")).toEqual(["trigger fleet/fleet-default/hpa//hpa-apps-web"]);
   expect(texts("slack").at(-1)).toContain("HorizontalPodAutoscaler hpa-prod/web: the HPA was unable to");
   expect(all.filter((it) => it.text.includes("Resource is current"))).toEqual([]);
 });
 
-test("keep: an app whose resources stay is not called removed", async () => {
+test("keep: an app whose resources stay is not reported as removed", async () => {
   const { all } = await heard("keep");
   expect(headlines(all.map((it) => it.text)).filter((it) => /\bold (?:is|was) (?:removed|no longer)/.test(it!))).toEqual(
     expect.arrayContaining(["✅ old is no longer managed in staging", "success: old is no longer managed in staging"]),

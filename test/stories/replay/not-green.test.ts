@@ -18,7 +18,7 @@ test("unwanted: an app that is switched off before it ran is not green, and a mi
   expect([3, 8].flatMap((number) => words(rows[number]))).toEqual(["⚠️ Not confirmed", "❌ Failed"]);
   expect(Object.values(heads[3]!).join()).not.toContain("success");
   expect(Object.values(heads[8]!).join()).toMatch(/^failure: .* dependsOn: bundle cart does not exist on the cluster$/);
-  // #5 fails after #6 has come. Its correction #7 changes only the Bundle, and gets a deadline of its own.
+  // #5 fails after #6 has arrived. Its fix, #7, changes only the Bundle, and gets its own deadline.
   expect(versions[5]!.flatMap(words)).toContain("❌ Failed");
   expect(words(rows[7])).toEqual(["✅ Deployed"]);
   expect(JSON.stringify(versions[7] ?? [])).not.toContain("Failed");
@@ -30,7 +30,7 @@ test("platform: the same unschedulable change is replaced on each stage", async 
   expect(words(rows[10]).join()).not.toContain("✅");
 });
 
-test("outage: a commit that Fleet cannot clone fails alone", async () => {
+test("outage: only the commit that Fleet cannot clone fails", async () => {
   const { requests, versions } = await besideGitea("outage", "audit");
   const refused = requests.filter((it) => JSON.stringify(it.request.body).includes("connection refused"));
   const statuses = refused.filter((it) => it.destination === "status").map((it) => it.request.url.split("/").at(-1)!.slice(0, 7));
@@ -42,7 +42,7 @@ test("outage: a commit that Fleet cannot clone fails alone", async () => {
   expect(failed!.request.body).toMatchObject({ data: { pullRequests: [{ number: 4 }] } });
 });
 
-test("a commit that still settles when the next one's Job is refused is deployed", async () => {
+test("a commit that is still settling when the next one's Job is rejected is deployed", async () => {
   const timing = { settle: "15s", errorGrace: "6s" };
   const { statuses } = await replayed("refused/0.16.1-63-job-refused.jsonl.gz", { timing, gitHubConfirms: true });
   const last = statuses.findLast((it) => it.sha.startsWith("93c6056"));

@@ -35,7 +35,7 @@ async function toldOf(name: string, target: string, as = (it: Recording) => it) 
   };
 }
 
-test("beside a Modified app, a good change is deployed, and a deleted Deployment has its own alert", async () => {
+test("next to a Modified app, a good change is deployed, and a deleted Deployment has its own alert", async () => {
   const { chat, pages } = await toldOf("duo", "prod");
   expect(chat).toContain("✅ cart 1.0.0 → 1.1.0 is deployed to prod · Cart 1.1.0");
   expect(chat).toContainEqual(
@@ -73,13 +73,13 @@ test("an app whose folder moves out of the paths is uninstalled, with the reason
   expect(pages).toEqual(["trigger", "resolve"]);
 });
 
-test("a crash is blamed on the change that began it, not on a later change of the same app", async () => {
+test("a crash is blamed on the change that caused it, not on a later change of the same app", async () => {
   const { chat } = await toldOf("crash", "");
   const failures = chat.filter((it) => it.startsWith("❌"));
   expect(failures.map((it) => it.split(" · ").slice(2))).toEqual([["New cache"], ["Another cache"]]);
 });
 
-test("the bundle of a parent folder is not announced beside the app below it", async () => {
+test("the bundle of a parent folder is not announced in addition to the app below it", async () => {
   const asParent = (object: unknown) => {
     const { kind, metadata, spec } = toObject(object);
     if (kind !== "Bundle" || toObject(metadata)["name"] !== "move-apps-cart") return toObject(object);

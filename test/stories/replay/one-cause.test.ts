@@ -3,14 +3,14 @@ import type { Recording } from "../../../src/commands/replay/recording.ts";
 import { type RecipeSpec, recipeSpec } from "../../support/samples/recipe.ts";
 import { heardIn } from "./heard.ts";
 
-/** The pager is for production. A replay knows no authors' logins, so the chat mentions a group in their place. */
+/** The pager is for production. A replay has no author logins, so the chat mentions a group instead. */
 function specOf(name: string): RecipeSpec {
   const [it] = recipeSpec(name).destinations;
   const changes = name === "slack" ? { webhook: { ...it.webhook, mentionGroup: "SONCALL" } } : { when: "production" };
   return { destinations: [{ ...it, ...changes }] };
 }
 
-/** The cluster south has none of these apps, and goes silent during the recording. That is a third cause. */
+/** The cluster south has none of these apps, and goes offline during the recording. That is a third cause. */
 function withoutSouth(recording: Recording): Recording {
   const changes = recording.changes.filter((it) => (it.object as { metadata: { name?: string } }).metadata.name !== "south");
   return { ...recording, changes };
@@ -22,7 +22,7 @@ describe("many: six apps, each with its GitRepo", () => {
     heard = await heardIn("many", undefined, { hasTargets: false, specOf, edit: withoutSouth });
   });
 
-  test("the chat has one message for each cause, and one for its end", () => {
+  test("the chat has one message for each cause, and one for its recovery", () => {
     expect(heard.texts("slack").length).toBeLessThanOrEqual(12);
     expect(heard.texts("slack")).toMatchInlineSnapshot(`
       [
@@ -40,13 +40,13 @@ describe("many: six apps, each with its GitRepo", () => {
     `);
   });
 
-  test("the outage and the mistake each mention once", () => {
+  test("the outage and the mistake each cause one mention", () => {
     expect(JSON.stringify(heard.requests).match(/SONCALL/g)).toHaveLength(2);
   });
 
-  test("the outage and the mistake each call once, and end with their last app", () => {
+  test("the outage and the mistake each page once, and are resolved when their last app recovers", () => {
     const pages = heard.all.filter((it) => it.where === "pagerduty");
-    // A further trigger of an open alert calls nobody.
+    // Another trigger for an open alert does not page.
     const changes = pages.filter((it, index) => it.text !== pages[index - 1]?.text);
     const keys = [...new Set(pages.map((it) => it.text.split(" ")[1]))];
     expect(keys).toHaveLength(2);
@@ -58,7 +58,7 @@ describe("many: six apps, each with its GitRepo", () => {
     }
   });
 
-  test("the comment says the mistake once, before and after its revert", () => {
+  test("the comment shows the mistake once, before and after its revert", () => {
     const versions = heard.texts("comment #4");
     for (const text of [versions.findLast((it) => it.includes("and 3 more failed")), versions.at(-1)]) {
       expect(text?.match(/field is immutable/g)).toHaveLength(1);
@@ -68,17 +68,17 @@ describe("many: six apps, each with its GitRepo", () => {
   });
 });
 
-test("edge: the changes that a returning cluster frees are posted in git's order", async () => {
+test("edge: the changes that a returning cluster unblocks are posted in git's order", async () => {
   const { texts } = await heardIn("edge", undefined, { hasTargets: false });
   const titles = texts("slack").flatMap((it) => /(?:Cart|Pay) [\d.]+$/.exec(it) ?? []);
   expect(titles).toEqual(["Cart 1.1.0", "Pay 1.1.0", "Cart 1.2.0", "Pay 1.2.0"]);
 });
 
-// The seconds are those at which the messages come if nothing is joined.
+// The seconds at which the messages are sent if nothing is joined.
 test.each([
   { name: "unwanted", beside: "a stuck app", title: "Update wiki to 1.1.0", second: 1_061 },
   { name: "platform", beside: "two others", title: "Update search to 1.1.0", second: 770 },
-])("$name: a change of one app does not wait beside $beside", async ({ name, title, second }) => {
+])("$name: a change of one app is not delayed by $beside", async ({ name, title, second }) => {
   const edit = (it: Recording) => ({ ...it, changes: it.changes.filter(({ ms }) => ms < (second + 60) * 1_000) });
   const { all } = await heardIn(name, undefined, { hasTargets: false, edit });
   expect(all.find((it) => it.where === "slack" && it.text.endsWith(title))?.second).toBe(second);

@@ -38,7 +38,7 @@ async function toldIn(name: string, fromSecond: number, workloads?: ReplayOption
   return told;
 }
 
-test("worse: the edit calls nobody, and the deleted Deployment does", async () => {
+test("worse: the edit does not page, but the deleted Deployment does", async () => {
   expect(await toldIn("worse", 200)).toMatchInlineSnapshot(`
     [
       "2046 slack ✅ pay 1.0.0 and wiki 1.0.0 are deployed to prod",
@@ -49,8 +49,8 @@ test("worse: the edit calls nobody, and the deleted Deployment does", async () =
   `);
 });
 
-test("flap: the crash loop is told with the second crash, at second 172, and pages after its grace period", async () => {
-  // During each of cart's dips after its success, kubectl showed a container that had ended and was restarted before.
+test("flap: the crash loop is reported at the second crash, at second 172, and pages after its grace period", async () => {
+  // Each time that cart became unready after its success, kubectl showed a terminated container with an earlier restart.
   const pod = podWith({ app: { restartCount: 1, state: { terminated: { exitCode: 1, reason: "Error" } } } });
   const cause = findPodCause({ kind: "Deployment", namespace: "flap-prod", name: "cart" }, [pod], {
     cluster: "prod1",

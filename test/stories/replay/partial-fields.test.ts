@@ -43,7 +43,7 @@ const valueAt = (event: unknown, name: string) =>
 const isSet = (value: unknown): boolean => (typeof value === "object" ? Object.values(value ?? {}).some(isSet) : Boolean(value));
 const oneClusterFails = "0.16.1-14-two-bundles-one-fails-on-one-cluster";
 
-test("no event has a field that it is said to lack", async () => {
+test("no event has a field that the warnings list as missing from it", async () => {
   const recordings = [
     oneClusterFails,
     "0.16.1-05b-fix-while-an-agent-is-away",

@@ -5,15 +5,15 @@ import type { Random } from "../../../simulator/world/seeded-random.ts";
 export interface Perturbation {
   readonly name: string;
   readonly perturb: (recording: Recording, random: Random) => Recording;
-  /** How long after it happened a change may be seen, milliseconds. */
+  /** The maximum delay between a change and its observation, in milliseconds. */
   readonly lagMsMax: number;
 }
 
-/** A list and its first watch event are apart by this, milliseconds: the world is read before it goes on. */
+/** The gap between a list and its first watch event, in milliseconds, so that the state is read before it changes. */
 const listMs = 200;
-/** A watch that is cut is there again after this at the latest, milliseconds. */
+/** The maximum time until an interrupted watch reconnects, in milliseconds. */
 const cutMsMax = 5_000;
-/** One kind's watch may be behind another's by this, milliseconds. */
+/** The maximum lag between the watches of two kinds, in milliseconds. */
 const apartMsMax = 3_000;
 const kinds = ["GitRepo", "Bundle", "BundleDeployment", "Job", "Cluster"] as const;
 

@@ -35,7 +35,7 @@ interface Moment {
   readonly ready: Map<string, boolean>;
 }
 
-/** The ground truth beside a recording (test/recordings/README.md: what `truth(X)` means). */
+/** The ground truth for a recording (test/recordings/README.md defines `truth(X)`). */
 export class RecordedTruth {
   readonly #facts: readonly z.infer<typeof fact>[];
   readonly #git: z.infer<typeof meta>["git"];
@@ -49,7 +49,7 @@ export class RecordedTruth {
     const parsed = meta.parse((JSON.parse(lines[0] ?? "{}") as { meta: unknown }).meta);
     this.#git = parsed.git;
     this.#isDriftedByHand = file.includes("-12-drift");
-    // Most lines are Kubernetes objects, and the schema is slow to refuse those.
+    // Most lines are Kubernetes objects, and the schema is slow to reject those.
     const candidates = lines.filter((line) => /"(?:act|truth)":/.test(line));
     this.#facts = candidates.flatMap((line) => {
       const read = fact.safeParse(JSON.parse(line));
@@ -63,8 +63,9 @@ export class RecordedTruth {
   }
 
   /**
-   * True where the commit or a descendant of it is what runs on every target at that millisecond: a success on it is then no lie. Drift made by hand
-   * does not undo a deployment (README): there it is enough that it ran at any time up to then. `isAsked` leaves clusters out.
+   * True if every target runs the commit or a descendant of it at that millisecond, so that a success on it is correct. Manual
+   * drift does not undo a deployment (README): in that case it is enough that the commit ran at any time up to then. `isAsked`
+   * selects the clusters.
    */
   isDeployed(sha: string, ms: number, isAsked: (cluster: string) => boolean = () => true): boolean {
     const moments = this.#isDriftedByHand ? this.#facts.map((it) => it.ms).filter((it) => it <= ms) : [ms];
@@ -90,7 +91,7 @@ export class RecordedTruth {
 
   #descendants(sha: string): Set<string> {
     const found = new Set([sha]);
-    // Commits stand in the order in which they were made: parents before children.
+    // Commits are in order of creation: parents before children.
     for (const commit of this.#git) if (commit.parents.some((it) => found.has(it))) found.add(commit.sha);
     return found;
   }

@@ -10,16 +10,16 @@ import { StatusTables } from "./status-tables.ts";
 import { RecordedTruth } from "./recorded-truth.ts";
 import { howToAccept } from "../../modules/wording/accept.ts";
 
-// Each recording is replayed once here. Its successes are held against what ran, and its words against texts.txt.
-// "status" is a commit status for the whole GitRepo. "by-app" is one of the README's install, if the whole GitRepo has no such
-// text. "table" is what `signalman status` prints at the end, and "failing" is a row that it had when something began to fail.
+// Each recording is replayed once here. Its successes are compared with what ran, and its texts with texts.txt. "status" is a
+// commit status for the whole GitRepo. "by-app" is a status of the README's install, if the whole GitRepo has no such text.
+// "table" is what `signalman status` prints at the end, and "failing" is a row that it had when something began to fail.
 
 const files = readdirSync(recordingsFolder, { recursive: true, encoding: "utf8" })
   .filter((it) => /(?<!made-.*)\.gz$/.test(it))
   .toSorted();
 const gitea = { apiUrl: "https://gitea.example.com", auth: { tokenSecretRef: { name: "gitea", key: "token" } } };
 
-/** These were fed, which their recordings do not show. */
+/** These bundles had values from a Secret, which their recordings do not show. */
 const fedUnseen = /\/(?:tv|secret)\./;
 
 function fed(recording: Recording): Recording {
@@ -35,7 +35,10 @@ function fed(recording: Recording): Recording {
 const { commitStatus: byApp } = readmeInstall().spec.destinations[0]!.github!;
 const appEvents = ["Deployed", "RolledBack", "Failed", "Recovered", "Removed"].map((it) => `App${it}`);
 
-/** What the README's install has beyond a status for the whole GitRepo and a comment, and a receiver of App events. */
+/**
+ * The destinations of the README's install, other than a status for the whole GitRepo and a comment, plus a receiver of App
+ * events.
+ */
 function destinationsByApp(onHost: (kind: object) => object): readonly object[] {
   return [
     { name: "by-app", unchanged: "skip", ...onHost({ commitStatus: { ...byApp, context: "apps/{{gitRepo.name}}" } }) },
@@ -44,7 +47,10 @@ function destinationsByApp(onHost: (kind: object) => object): readonly object[] 
   ];
 }
 
-/** The requests of a recording, and the texts of those and of its tables. Each text stands once, where it first came. */
+/**
+ * The requests of a recording, and the texts of those requests and of its tables. Each text is listed once, at its first
+ * occurrence.
+ */
 async function replay(file: string, { as = (it: Recording) => it, isByApp = true } = {}) {
   const path = resolve(recordingsFolder, file);
   const [recording, commitsPath] = [as(await readRecording(path)), path.replace(".jsonl.gz", ".commits.jsonl")];
@@ -90,7 +96,7 @@ interface Named {
   readonly name: string;
 }
 
-/** What a filter reads of an app event. */
+/** The fields of an app event that a filter reads. */
 function eventText(body: unknown): string {
   const { type, data } = body as { type: string; data: { app: Named; apps: Named[]; stage?: string } };
   const names = data.apps.length > 1 ? ` apps=${data.apps.map((it) => it.name).join()}` : "";
@@ -98,7 +104,7 @@ function eventText(body: unknown): string {
 }
 
 function labelled(label: string, text: string): string {
-  // A SHA in a table keeps its width, so that the columns stay in line.
+  // A SHA in a table keeps its width, so that the columns stay aligned.
   const sha = label === "table" ? "SHA____" : "SHA";
   return `  ${label.padEnd(7)} ${text.replaceAll(/\b[0-9a-f]{7}(?:[0-9a-f]{33})?\b/g, sha)}`.trimEnd();
 }
@@ -106,11 +112,11 @@ function labelled(label: string, text: string): string {
 /** A recording's part of texts.txt, and the requests of its replay. */
 async function toldOf(file: string) {
   const { requests, texts: plain } = fedUnseen.test(file) ? { requests: [], texts: [] } : await replay(file);
-  // Only what goes wrong on a cluster reads differently if a Secret feeds the bundle.
+  // Only problems on a cluster have a different text if the bundle has values from a Secret.
   const hasErrors =
     fedUnseen.test(file) ||
     (file.includes("/") && plain.some((it) => /^ {2}(?:status|comment|slack).*(?:not ready|clusters failed)/.test(it)));
-  // That replay leaves out the destinations by app, which double its time and withhold the same words.
+  // That replay skips the destinations by app, which double its time and withhold the same text.
   const again = hasErrors ? (await replay(file, { as: fed, isByApp: fedUnseen.test(file) })).texts : [];
   const ofFed = again.filter((it) => !plain.includes(it));
   return { requests, lines: [file, ...plain, ...(ofFed.length > 0 ? ["  if a Secret feeds the bundles:", ...ofFed] : []), ""] };
@@ -118,7 +124,7 @@ async function toldOf(file: string) {
 
 const linesByFile = new Map<string, readonly string[]>();
 
-// Only the recordings in the top folder say what ran.
+// Only the recordings in the top folder have a record of what ran.
 test.each(files.filter((it) => !it.includes("/")))("%s: each success is true", async (file) => {
   const { requests, lines } = await toldOf(file);
   linesByFile.set(file, lines);

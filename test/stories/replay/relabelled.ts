@@ -1,6 +1,6 @@
 import type { RecordedChange, Recording } from "../../../src/commands/replay/recording.ts";
 
-/** At `ms` the label `stage` of a cluster becomes this; null: it has none. */
+/** At `ms`, a cluster's label `stage` changes to this value. null removes the label. */
 export interface Relabelling {
   readonly ms: number;
   readonly cluster: string;

@@ -58,7 +58,7 @@ describe.each(files)("%s", (file) => {
   });
 });
 
-test("a commit whose content came while its predecessor waited for an offline cluster is not called unchanged", async () => {
+test("a commit whose content arrived while its predecessor waited for an offline cluster is not shown as unchanged", async () => {
   const { statuses } = await replayed("0.16.1-13-agent-offline.jsonl.gz");
   expect(statuses.filter((it) => it.description.startsWith("No changes"))).toEqual([]);
 });

@@ -7,7 +7,7 @@ import { recordingsFolder } from "./replayed.ts";
 
 const recordings = ["05-apply-fails-then-fix", "07-revision-older-then-back", "09-two-quick-commits", "60-webhooks-out-of-order"];
 
-test.each(recordings)("%s: the history says that a commit runs exactly when a webhook does", async (name) => {
+test.each(recordings)("%s: the history reports a commit as running exactly when a webhook does", async (name) => {
   const recording = await readRecording(join(recordingsFolder, `0.16.1-${name}.jsonl.gz`));
   const destinations = [
     {

@@ -121,9 +121,12 @@ test("every recorded object gives the same record after it has gone through `rec
   }
 });
 
-test.each(Object.entries({ ...quotingErrors, ...dumpingErrors }))("%s fails a commit as soon if it is withheld", (_, error) => {
-  expect(isPermanentError(sanitizeError(error.text(marker), true))).toBe(isPermanentError(error.text(marker)));
-});
+test.each(Object.entries({ ...quotingErrors, ...dumpingErrors }))(
+  "%s fails a commit just as soon if it is withheld",
+  (_, error) => {
+    expect(isPermanentError(sanitizeError(error.text(marker), true))).toBe(isPermanentError(error.text(marker)));
+  },
+);
 
 test("a real Fleet's error quotes a Secret's value: `replay` gives field, cause and the command", async () => {
   const [stdout, stderr] = [new PassThrough(), new PassThrough()];
@@ -144,7 +147,7 @@ test("a real Fleet's error quotes a Secret's value: `replay` gives field, cause 
   expect(comment).toContain("kubectl get bundledeployments -A --field-selector metadata.name=vals-app -o yaml");
 });
 
-test("a Cluster's templateValues are withheld: as they are watched, as they are recorded, and if a recording cannot show them", async () => {
+test("a Cluster's templateValues are withheld: when watched, when recorded, and if a recording cannot show them", async () => {
   const recording = await readRecording(fileOf("beside-gitea/tv.jsonl.gz"));
   const live = changed(recording, (it) =>
     (it as { kind: string }).kind === "Cluster"
@@ -160,7 +163,7 @@ test("a Cluster's templateValues are withheld: as they are watched, as they are 
   }
 });
 
-test("a Secret's value that is refused as a namespace is withheld", async () => {
+test("a Secret's value that is rejected as a namespace is withheld", async () => {
   const outputs = await outputsOf(await readRecording(fileOf("beside-gitea/fed.jsonl.gz")));
   expect([/namespaces \W+withheld\W+ not found/.test(outputs), outputs.includes("markerb")]).toEqual([true, false]);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { replayed } from "./replayed.ts";
 
-/** The statuses of a recording, as `commit state: description`; the settle time and its "verifying" left out. */
+/** The statuses of a recording, as `commit state: description`, without the settle time and its "verifying". */
 async function statusesOf(file: string, timing: object = {}): Promise<readonly string[]> {
   const { statuses } = await replayed(file, { timing });
   return statuses
@@ -9,7 +9,7 @@ async function statusesOf(file: string, timing: object = {}): Promise<readonly s
     .map(({ sha, state, description }) => `${sha.slice(0, 7)} ${state}: ${description}`);
 }
 
-test("a fix is not reported as failed for the previous commit's error while the agent is away", async () => {
+test("a fix is not reported as failed for the previous commit's error while the agent is offline", async () => {
   expect(await statusesOf("real-pods/0.16.1-01-fixes-while-the-agent-is-away.jsonl.gz")).toMatchInlineSnapshot(`
     [
       "17ec19f success: Deployed to 1/1 clusters",

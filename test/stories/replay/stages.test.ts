@@ -58,7 +58,7 @@ describe("production behind a failed staging", () => {
     expect(chat.filter((it) => it.includes("(prod): a77a26c"))).toEqual([]);
   });
 
-  test("a Bundle's status that stays at the stop does not keep the fix from its success", async () => {
+  test("a Bundle status that is stuck at the halted rollout does not block the fix's success", async () => {
     let stale: unknown;
     const edit = (text: string) => {
       const object = JSON.parse(text) as { kind: string; status?: { observedGeneration?: number } };
@@ -87,7 +87,7 @@ test.each([
   expect((await replay(name)).texts(commit, target)).toEqual(["success: No changes; 2/2 clusters ready"]);
 });
 
-test("a commit for one stage makes a deployment only there", async () => {
+test("a commit for one stage creates a deployment only in that stage", async () => {
   const { requests } = await replay("promote", { spec: { destinations: [{ name: "environment", github: { deployment: {} } }] } });
   const made = requests.filter(({ request }) => request.method === "POST" && request.url.endsWith("/deployments"));
   const bodies = made.map((it) => it.request.body as { ref: string; environment: string });
@@ -144,7 +144,7 @@ test("a mistyped revision leaves the running commit green, and the repository is
   expect(chat).toEqual([expect.stringMatching(/^GitRepoUnreadable .*commit not found for revision/)]);
 });
 
-test("a joining cluster that breaks targeting degrades the GitRepo, and the healthy cluster gets no blame", async () => {
+test("a joining cluster that breaks targeting degrades the GitRepo, and the healthy cluster is not blamed", async () => {
   const { chat, texts } = await replay("joiner");
   expect(chat[1]).toMatch(/^GitRepoDegraded .*targeting error: cluster prod1: map has no entry for key/);
   expect(texts("0da9361").at(-1)).toContain("no entry for key");

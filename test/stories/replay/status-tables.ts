@@ -23,7 +23,7 @@ export class StatusTables {
 
   /** The lines that `status` prints now; none without a history. */
   table(): readonly string[] {
-    // `status` reads stored objects, so it does not see a field that their schema lacks.
+    // `status` reads stored objects, so it does not see a field that is missing from their schema.
     const all = [...this.#kept.values()].map((it) => fromHistoryObject(JSON.parse(JSON.stringify(toHistoryObject(it))))!.history);
     const text = all.length === 0 ? "" : askHistory("status", all, { view: { width: 100 } }).text();
     return text.split("\n").filter(Boolean);
@@ -41,7 +41,10 @@ function failuresOf(kept: StoredHistory | null): readonly string[] {
   return all.flatMap(({ bundle, current }) => (/failed|degraded/.test(current.state) ? `${bundle?.name} ${current.cause}` : []));
 }
 
-/** Each row that has a note, on one line. Padding and ages are left out, because they change while the row says the same. */
+/**
+ * Each row that has a note, on one line. Padding and ages are omitted, because they change while the row's content stays the
+ * same.
+ */
 function rowsByNote(lines: readonly string[]): readonly (readonly [string, string])[] {
   const rows = lines
     .join("\n")

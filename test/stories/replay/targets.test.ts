@@ -129,7 +129,7 @@ describe("two bundles, one of which fails on d2 (recording 14), with d1 in dev a
     expect([isRunning("d1"), isRunning("d2")]).toEqual([true, false]);
   });
 
-  test("the cluster that waits goes from prod to dev and back within the settle time: neither is called deployed in between", async () => {
+  test("a waiting cluster moves from prod to dev and back within the settle time: neither shows as deployed meanwhile", async () => {
     const told = await replayed(file, [
       ...stages,
       { ms: 20_000, cluster: "d2", stage: "dev" },
@@ -139,7 +139,7 @@ describe("two bundles, one of which fails on d2 (recording 14), with d1 in dev a
     expect(successes.map((it) => `${it.target} ${it.sha.slice(0, 7)}`)).toEqual([]);
   });
 
-  test("a target whose last cluster leaves is closed, and goes on where it was when one comes back", async () => {
+  test("a target whose last cluster leaves is closed, and resumes from its position when a cluster returns", async () => {
     const told = await replayed(file, [
       ...stages,
       { ms: 20_000, cluster: "d2", stage: "dev" },

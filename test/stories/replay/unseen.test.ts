@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { besideGitea } from "./beside-gitea.ts";
 
-// These hold "What Signalman cannot see" in docs/guarantees.md to what a real Fleet showed.
+// These tests check "What Signalman cannot see" in docs/guarantees.md against recordings of a real Fleet.
 
 test("a StatefulSet with OnDelete is deployed with a tag that does not exist", async () => {
   expect((await besideGitea("ondelete")).rows[1]).toEqual(["ondelete | ✅ Deployed | 385dd70 | 1/1"]);

@@ -127,7 +127,7 @@ const shop = {
   },
 };
 
-test("shop: production lacks each version of staging until it is promoted", async () => {
+test("shop: production is behind on each version of staging until it is promoted", async () => {
   const { histories } = await written("beside-gitea/shop", shop);
   const newest = new Map<string, RolloutHistory>();
   const lacked = histories.map((history) => {
@@ -158,7 +158,7 @@ test("shop: each stage's folder has its own image, and its own last change", asy
   `);
 });
 
-test("twoapps: a failed app bears the title of its own pull request", async () => {
+test("twoapps: a failed app shows the title of its own pull request", async () => {
   expect((await replayed("beside-gitea/twoapps")).cells).toMatchInlineSnapshot(`
     [
       "mono-cart deployed: ",
@@ -178,7 +178,7 @@ test("twoapps: a failed app bears the title of its own pull request", async () =
   `);
 });
 
-test("a pinned tag is a version, and a pinned commit is none", async () => {
+test("a pinned tag is a version, but a pinned commit is not", async () => {
   const pinned = async (tag: string | undefined) => {
     const each = (object: RawObject) => {
       const spec = toObject(object["spec"]);
@@ -190,7 +190,7 @@ test("a pinned tag is a version, and a pinned commit is none", async () => {
   expect(await pinned("v1.4.0")).toEqual(["s07 deployed: v1.4.0", "s07 deployed: "]);
 });
 
-test("a new pin is no version of the former commit, although Fleet names its first Job after that", async () => {
+test("a new pin is not a version of the previous commit, although Fleet names its first Job after that commit", async () => {
   // As recorded, the Job for v2 is gone before its success is seen.
   const edit = (changes: readonly RecordedChange[]) => {
     const at = (ms: number) => toObject(changes.find((it) => it.ms === ms)?.object);
@@ -204,7 +204,7 @@ test("a new pin is no version of the former commit, although Fleet names its fir
   expect([...new Set(shown)]).toEqual(["7910 v1", "7dd4 v2"]);
 });
 
-test("a pin beside a branch is no version, because Fleet deploys the branch's head", async () => {
+test("a pin together with a branch is not a version, because Fleet deploys the branch's head", async () => {
   expect((await replayed("stages/branch-and-revision", { selection: {} })).cells).toEqual(["s01 waiting: "]);
 });
 

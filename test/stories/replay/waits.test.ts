@@ -7,7 +7,7 @@ const statusesOf = ({ requests }: BesideGitea, commit: string) =>
     .filter((it) => it.request.url.includes(`/statuses/${commit}`))
     .map((it) => (it.request.body as { description: string }).description);
 
-test("sts: the fix of a StatefulSet says that it waits behind the broken Pod, and the commit that broke it does not", async () => {
+test("sts: the fix of a StatefulSet shows as waiting behind the broken Pod, but the commit that broke it does not", async () => {
   const played = await besideGitea("sts");
   const advice = "StatefulSet sts-stg/web: a broken Pod may be blocking the update; delete the Pod";
   expect(statusesOf(played, "ddf7c00")).toEqual([
@@ -36,7 +36,7 @@ test("shops: the long wait for edge names its last check-in, and costs no furthe
   ]);
 });
 
-test("web: two minutes into a bad image tag, the comment and the chat name the cause, and no other webhook hears of it", async () => {
+test("web: two minutes into a bad image tag, the comment and the chat name the cause, and no other webhook is sent", async () => {
   const { requests, versions, webhooks } = await besideGitea("web", "audit", "slack");
   const cause = "Deployment web-prod1/shop: new Pods are not ready (0/3 clusters ready, 3 updating: prod1, prod2, stg)";
   const ofBadTag = requests.filter((it) => it.commit.startsWith("09ed33b"));

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { heardIn } from "./heard.ts";
 
-test("edge: a dead cluster is heard five minutes after its last check-in, and one that joins is not offline", async () => {
+test("edge: a dead cluster is reported five minutes after its last check-in, and one that joins is not offline", async () => {
   const { all, texts } = await heardIn("edge", undefined, { hasTargets: false, agentCheckinIntervalMs: 60_000 });
   const ofClusters = all.filter((it) => it.where === "pagerduty" || /^\S+ Cluster /.test(it.text));
   expect(ofClusters.map((it) => `${Math.round(it.second / 60)} ${it.where}: ${it.text.split(" · ")[0]}`)).toMatchInlineSnapshot(`
@@ -21,7 +21,7 @@ test("edge: a dead cluster is heard five minutes after its last check-in, and on
   expect(texts("slack").at(-1)).not.toMatch(/ (?:is|are) offline/);
 });
 
-test("many: an expired token is one message for six GitRepos, and one for its end", async () => {
+test("many: an expired token causes one message for six GitRepos, and one for the recovery", async () => {
   const { all } = await heardIn("many", undefined, { hasTargets: false });
   expect(all.filter((it) => /Fleet (?:cannot|can) read/.test(it.text)).map((it) => `${it.where}: ${it.text}`)).toEqual([
     expect.stringMatching(

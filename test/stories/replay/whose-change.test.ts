@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { besideGitea } from "./beside-gitea.ts";
 
-test("hook: the first Job cloned the second of two close merges, and both are told once", async () => {
+test("hook: the first Job cloned the second of two close merges, and both are reported once", async () => {
   const { versions, heads, webhooks } = await besideGitea("hook", "audit");
   expect([versions[3], versions[4]]).toEqual([
     [["hook | ✅ Deployed | 6467460 | 1/1"]],
@@ -11,7 +11,7 @@ test("hook: the first Job cloned the second of two close merges, and both are to
   expect(webhooks.filter((it) => /#[34]/.test(it))).toEqual(["GitRepoReady hook 6467460 #3 #4"]);
 });
 
-test("quick: a pull request for cart hears nothing of pay, which broke in the same poll", async () => {
+test("quick: a pull request for cart gets no report about pay, which broke in the same poll", async () => {
   const { versions, rows, heads } = await besideGitea("quick");
   expect(versions[5]?.flat().filter((it) => it.includes("quick-pay"))).toEqual([]);
   expect(rows[5]).toEqual(["quick-cart | ✅ Deployed | bcc4125 | 1/1"]);
@@ -26,7 +26,7 @@ test("quick: a pull request for cart hears nothing of pay, which broke in the sa
   ]);
 });
 
-test("shops: both pull requests that a returning cluster gets hear that it failed, and then that it runs them", async () => {
+test("shops: both pull requests that a returning cluster gets are reported as failed there, and then as deployed", async () => {
   const { versions, heads } = await besideGitea("shops");
   const statesOf = (number: number) => versions[number]?.map(([row = ""]) => row.split(" | ")[1]).slice(-3);
   expect(statesOf(1)).toEqual(["✅ Deployed; offline: edge", "❌ Failed (in one rollout with #2)", "✅ Deployed"]);

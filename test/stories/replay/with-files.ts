@@ -5,7 +5,7 @@ import { toObject } from "../../../src/core/fleet/raw-value.ts";
 
 type Files = ReadonlyMap<string, string>;
 
-/** Gives the recorded Bundle of the folder `app` its files and its targets' options again, from the diffs of the commits. */
+/** Restores the files and target options of the recorded Bundle of the folder `app`, from the diffs of the commits. */
 export async function withFiles(recording: Recording, commitsFile: string): Promise<Recording> {
   const lines = (await readFile(commitsFile, "utf8")).trim().split("\n");
   const commits = lines.map((it) => JSON.parse(it) as { sha: string; parents: string[]; diff: string });

@@ -46,7 +46,7 @@ const crashing = answering(({ purpose, cluster, deployment }) =>
       },
 );
 
-/** Each outcome of each destination with its time, and what stands at the end. A new text for the same outcome is left out. */
+/** Each outcome of each destination with its time, and the final state. A new text for the same outcome is omitted. */
 function verdictsIn({ requests, rows, heads }: BesideGitea) {
   const outcomes = requests.filter((it) => !/Deploying|Waiting|Warning/.test(it.event));
   const streams = Map.groupBy(outcomes, (it) => `${it.destination} ${it.gitRepo} ${it.target}`);
@@ -71,7 +71,7 @@ test.each(["soon", "crash", "loop", "sts"])("%s: on a real Fleet, a cause change
   expect(verdictsIn(explained)).toEqual(verdictsIn(await besideGitea(name, "audit", "slack")));
 });
 
-test("fed: the images of a bundle that a Secret feeds are not read", async () => {
+test("fed: the images of a bundle with values from a Secret are not read", async () => {
   const purposes: string[] = [];
   await besideGitea({ name: "fed", workloads: answering(({ purpose }) => (purposes.push(purpose), {})) });
   expect(purposes).not.toContain("images");

@@ -33,7 +33,7 @@ export class Commits {
     this.#moveBranch(name, options);
   }
 
-  /** A commit, and no branch moves. */
+  /** Adds a commit without moving a branch. */
   add(name: string, options: Options): void {
     const repository = this.repositoryNamed(options.get("in"));
     const head = repository.headOf(options.get("on") ?? "main") ?? repository.head;
@@ -77,7 +77,7 @@ export class Commits {
     return sha;
   }
 
-  /** Gives the SHAs in a text their names. */
+  /** Replaces the SHAs in a text with their names. */
   named(text: string): string {
     let named = text;
     for (const [name, sha] of this.#shas) named = named.replaceAll(sha, name).replaceAll(sha.slice(0, 7), name);
@@ -100,7 +100,7 @@ export class Commits {
     const [reverts, picks, unknown] = ["reverts", "picks", "unknown"].map((it) => options.get(it));
     const reverted = reverts === undefined ? null : repository.commit(this.sha(reverts));
     const ownMs = unknown === "ever" ? Infinity : nowMs + (unknown === undefined ? 0 : durationMs(unknown));
-    // A word that names no commit is written as it is: a bad reference.
+    // A word that is not a commit name is used as it is, to simulate a bad reference.
     const [source, commit] = options.get("names")?.split("=") ?? [];
     const labels = commit === undefined ? {} : { [sourceLabelPrefix + source]: this.#shas.get(commit) ?? commit };
     repository.add({

@@ -12,7 +12,7 @@ import type { HistoryStore } from "../../../src/ports/ports.ts";
 export class KeptHistories {
   /** The JSON of each object, by its name. */
   readonly objects = new Map<string, string>();
-  /** Of histories, and of the Deliveries of the destination `history`, since they were last printed. */
+  /** The writes of histories, and of the Deliveries of the destination `history`, since they were last printed. */
   #writes = 0;
 
   readonly store: HistoryStore = {
@@ -36,7 +36,7 @@ export class KeptHistories {
     }),
   };
 
-  /** Puts back an object that an earlier process has left. */
+  /** Restores an object that an earlier process stored. */
   restore(json: string): void {
     const { history } = fromHistoryObject(JSON.parse(json))!;
     this.objects.set(keyOf(history), json);
@@ -58,7 +58,7 @@ export class KeptHistories {
     });
   }
 
-  /** What `status --pull-request` says about each stage, and what `status` says that a stage lacks. */
+  /** What `status --pull-request` shows for each stage, and what `status` shows as missing from a stage. */
   whereabouts(numbers: readonly string[]): readonly string[] {
     const histories = this.all;
     const apps = buildGitRepoApps(histories);

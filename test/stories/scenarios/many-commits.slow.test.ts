@@ -13,13 +13,13 @@ function merges(count: number, outcome: string): readonly string[] {
   return Array.from({ length: count }, (_, index) => `merge m${index + 1} as ${index + 1} ${outcome}\nwait 2m`);
 }
 
-test("30 pull requests during a standing failure cost three writes each, and all name its true beginning", async () => {
+test("30 pull requests during a pre-existing failure cost three writes each, and all name its real start", async () => {
   const writes = (await receivedIn("cluster c1 ill", "wait 2h", ...merges(30, "same"))).filter((it) => !it.includes("webhook"));
   expect(writes).toHaveLength(90);
   expect(writes.filter((it) => !it.includes("No changes; failing since 12:03"))).toEqual([]);
 });
 
-test("with `unchanged: skip`, the end of a long failure names only the pull requests that broke and mended it", async () => {
+test("with `unchanged: skip`, the recovery from a long failure names only the pull requests that broke and fixed it", async () => {
   const breaks = ['destination chat {"unchanged": "skip"}', "merge b as 100 applyFails", "wait 5m"];
   const lines = await receivedIn(...breaks, ...merges(20, "same"), "merge c as 101");
   expect(lines.flatMap((it) => /webhook .* shop (.*)/.exec(it)?.[1] ?? [])).toEqual([

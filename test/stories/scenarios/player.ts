@@ -21,7 +21,7 @@ import { pauseGitRepo } from "../../../simulator/simulation/pause-git-repo.ts";
 /** How long a scenario continues after its last action. Every grace period, deadline and first retry ends by then. */
 const endingMs = 1_200_000;
 
-/** Plays a scenario; the answer is its text with what the receivers got below each act. */
+/** Runs a scenario. Returns its text, with the received messages below each act. */
 export async function playScenario(scenario: Scenario, onEnd: (world: SimulatedWorld) => void = () => {}): Promise<string> {
   const player = new Player(scenario);
   const below = new Map<number, readonly string[]>();
@@ -63,7 +63,7 @@ class Player {
     const act = this.#acts[verb];
     if (act === undefined) throw new Error(`no such act. Allowed: ${Object.keys(this.#acts).join(", ")}`);
     await act(rest);
-    // A death is followed by a start in virtual time: only what happens at this very moment belongs to the act.
+    // After a crash, the process restarts later in virtual time. Only what happens at this instant belongs to the act.
     await this.#world.advance(this.#world.nowMs);
     return this.#fresh();
   }

@@ -8,7 +8,7 @@ import type { Places } from "./places.ts";
 
 /** The short names that a scenario uses for the objects in its world. */
 export interface Naming {
-  /** Gives SHAs in a text the names that the scenario gave them. */
+  /** Replaces the SHAs in a text with their names in the scenario. */
   readonly nameOf: (text: string) => string;
   readonly places: Places;
 }
@@ -20,8 +20,8 @@ export function received(entry: Entry, { nameOf, places }: Naming): string | nul
 }
 
 /**
- * Within one second, puts each kind of receiver's lines together. No order is promised between streams, and theirs would change
- * with every added request. What the story tells, such as a crash, keeps its place.
+ * Groups the lines within one second by kind of receiver. No order is guaranteed between streams, and theirs would change with
+ * every added request. The story's own events, such as a crash, keep their position.
  */
 export function byReceiver(entries: readonly Entry[]): readonly Entry[] {
   const runs: Entry[][] = [];
@@ -71,7 +71,7 @@ function livingText({ id, body, isTaken }: Hook): string {
   return `chat ${id.endsWith("-1") ? "edited" : "posted"}: ${summary}${isTaken ? "" : " (turned away)"}`;
 }
 
-/** What an event about a branch says beside its commit. */
+/** The details of an event about a branch, other than its commit. */
 function lagOf(type: string, body: string): string {
   if (type !== "GitRepoBehind" && type !== "GitRepoCaughtUp") return "";
   const { summary, previousCommit, rollout, endsFailure } = (JSON.parse(body) as { data: EventData }).data;
@@ -110,7 +110,9 @@ function notes(body: string): string {
   return [...found].map(([, wait, failure, unchanged]) => ` (${wait ?? failure ?? unchanged})`).join("");
 }
 
-/** Since the world began, `m:ss`. Milliseconds would change with every added request, and hide the lines that matter. */
+/**
+ * The time since the world began, as `m:ss`. Milliseconds would change with every added request, and hide the lines that matter.
+ */
 function elapsed(ms: number): string {
   const seconds = Math.floor((ms - startMs) / 1_000);
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`.padStart(6);

@@ -14,7 +14,7 @@ const events = ["GitRepoDeploying", "GitRepoReady", "GitRepoFailed", "GitRepoRol
 /** The destinations that a scenario may name. `log` has `order: every` and gets all events. */
 const destinations: Readonly<Record<string, object>> = {
   status: { name: "status", github: { commitStatus: {} } },
-  /** The status of the README's install. It takes the place of `status`. */
+  /** The status of the README's install. It replaces `status`. */
   apps: recommendedDestinations[0],
   /** Holds a context that `status` can collide with when its own context changes. */
   holder: { name: "holder", github: { commitStatus: { context: "deploy/shop/held" } } },
@@ -55,7 +55,7 @@ const destinations: Readonly<Record<string, object>> = {
   comings: { name: "comings", events: ["GitRepoAdded", "GitRepoRemoved"], webhook: { url: `https://${receivers.news}/hook` } },
 };
 
-/** The world that a scenario describes, with nothing of it left to chance. */
+/** The world that a scenario describes, without any randomness. */
 export function settingOf(scenario: ScenarioSetting, faults: ScriptedFaults): WorldSetting {
   const names = [...new Set(scenario.gitRepos.map(({ repository }) => repository))];
   const repositories = names.map((name) => new RepositoryTruth(name));

@@ -20,7 +20,7 @@ export interface ScenarioSetting {
 
 export interface Scenario {
   readonly setting: ScenarioSetting;
-  /** Every line but what was received, as it is written: comments, blank lines, settings, acts. */
+  /** Every line except the received messages, unchanged: comments, blank lines, settings, acts. */
   readonly lines: readonly string[];
   readonly acts: readonly Act[];
 }

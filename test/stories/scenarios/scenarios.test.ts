@@ -7,7 +7,7 @@ import { howToAccept } from "../../modules/wording/accept.ts";
 const directory = new URL(".", import.meta.url);
 const files = readdirSync(directory).filter((name) => name.endsWith(".txt"));
 
-/** `npx vitest run --project unit test/stories/scenarios --update` rewrites what was received; the diff is what to read. */
+/** `npx vitest run --project unit test/stories/scenarios --update` rewrites the received messages. Review the diff. */
 test.each(files)("%s", async (file) => {
   const text = readFileSync(new URL(file, directory), "utf8");
   const played = await playScenario(parseScenario(text));
@@ -57,7 +57,7 @@ describe("some scenario shows", () => {
   });
 });
 
-describe("a scenario that cannot be read says where, and what is allowed", () => {
+describe("the error for an invalid scenario gives the location and what is allowed", () => {
   test.each([
     ["start\njump a", 'line 2, "jump a": no such act'],
     ["wait soon", 'line 1, "wait soon": "soon" is no duration'],

@@ -3,7 +3,7 @@ import { type Fault, type FaultAt, type FaultPlace, FaultPlan, faults } from "..
 
 const never: Readonly<Record<FaultPlace, number>> = { save: 0, list: 0, ask: 0, read: 0, write: 0, hook: 0, lease: 0 };
 
-/** Faults where a scenario says so, and nowhere else. */
+/** Injects only the faults that a scenario specifies. */
 export class ScriptedFaults extends FaultPlan {
   readonly #next = new Map<FaultPlace, Fault[]>();
 
@@ -11,7 +11,7 @@ export class ScriptedFaults extends FaultPlan {
     super(new Dice(1), never);
   }
 
-  /** The next effect at this place meets this fault, once. */
+  /** Injects this fault once, into the next effect at this place. */
   meetNext(place: FaultPlace, fault: Fault): void {
     this.#next.set(place, [...(this.#next.get(place) ?? []), fault]);
   }
@@ -32,7 +32,7 @@ export class ScriptedFaults extends FaultPlan {
   }
 }
 
-/** The fault of this name at this place; throws where there is none. */
+/** The fault with this name at this place. Throws if there is none. */
 export function faultAt(place: FaultPlace, name: string): Fault {
   const found = faults[place].find((it) => it === name);
   if (found === undefined) throw new Error(`no fault "${name}" of ${place}. Allowed: ${faults[place].join(", ")}`);

@@ -4,9 +4,9 @@ interface Written {
 
 /** The changes that a scenario has made to its Notification. */
 export class WrittenAnew {
-  /** Fields that take the place of a destination's former ones, by its name. */
+  /** Fields that replace a destination's previous ones, by destination name. */
   readonly destinations = new Map<string, object>();
-  /** Fields that take the place of the former ones; undefined takes one away. */
+  /** Fields that replace the previous ones. undefined removes a field. */
   readonly spec: Record<string, unknown> = {};
 
   apply(notification: unknown): unknown {

@@ -4,7 +4,7 @@ import { apps, type Writes, writesOf } from "./written-bytes.ts";
 
 const write = { nonce: "0".repeat(36), resourceVersion: "1000000", installation: "0".repeat(36) };
 
-/** The means for one merge. */
+/** The average cost of one merge. */
 function costOf(merges: readonly Writes[]) {
   const documents = merges.flat();
   const bytes = documents.reduce((sum, it) => sum + Buffer.byteLength(JSON.stringify(toDeliveryObject(it, write))), 0);
@@ -23,7 +23,7 @@ test("late merges write no more bytes than early ones", async () => {
 });
 
 test("a merge that changes nothing costs at most one write for each GitRepo, and none for a second destination", async () => {
-  // The first merge after the start is left out: it also changes the stored assignments.
+  // The first merge after the start is excluded, because it also changes the stored assignments.
   const [, ...merges] = await writesOf({ count: 10, unchanged: "skip", folderOf: () => "docs" });
   expect(Math.max(...merges.map((it) => it.length))).toBeLessThanOrEqual(apps.length);
   expect(new Set(merges.flat().map((it) => it.spec.destination))).toEqual(new Set(["status"]));

@@ -54,7 +54,7 @@ describe.each(["production", 'stage == "prod"'])("when: %s", (when) => {
   test.each([
     ["AppDeployed", "web 1.1 (set in values) is deployed to prod"],
     ["GitRepoReady", "1/1 clusters"],
-  ])("a broken dev does not hold back production's %s", async (event, words) => {
+  ])("a broken dev does not delay production's %s", async (event, words) => {
     await using it = await startWorld({ files, when });
     const webhook = { url: "https://receiver.example.com/log" };
     await it.stage.notify("log", { destinations: [{ name: "log", events: [event], when, webhook }] });
@@ -86,13 +86,13 @@ test("a pager without targetsFrom gets its stages from another Notification's ta
   expect([await setHealthy(it, "c1", false), await setHealthy(it, "c2", false)]).toEqual([[], ["trigger web"]]);
 });
 
-test("a Notification that calls production's clusters dev silences no pager", async () => {
+test("a Notification that names production's clusters dev does not suppress any page", async () => {
   await using it = await startWorld({ files, when: "production" });
   await it.stage.notify("mistaken", { targets: [targetOf("dev", "prod")] });
   expect(await setHealthy(it, "c2", false)).toEqual(["trigger web"]);
 });
 
-test("an alert stays open while its stage is renamed, and ends under its key", async () => {
+test("an alert stays open while its stage is renamed, and is resolved under the same key", async () => {
   await using it = await startWorld({ files, when: "production" });
   await setHealthy(it, "c2", false);
   it.stage.fleet.setClusterLabels("c2", { stage: "prod", "signalman.dev/stage": "live" });
@@ -139,7 +139,7 @@ test.each([
   ['stage in ["prod", "prod-eu"]', { c1: "prod-eu", c2: "prod" }, undefined],
   ['stage == "qa"', { c1: "dev", c2: "prod" }, /no app has that stage\. Existing stages: "dev", "prod"\.$/],
   ['stage == "prod"', { c1: "red", c2: "blue" }, /No app has a stage: label the clusters, for example with env: prod\.$/],
-])("the condition of %s beside %j warns: %s", async (when, stages, warning) => {
+])("the condition of %s together with %j warns: %s", async (when, stages, warning) => {
   await using it = await startWorld({ files, when, stages });
   expect(warnings(it)).toEqual(warning === undefined ? [] : [expect.stringMatching(warning)]);
 });

@@ -33,7 +33,7 @@ async function start(...only: readonly string[]) {
 const down = (app: string, place: string) => `❌ ${app} 1.1 is degraded ${place}`;
 const target = (clusterName: string, name = "") => ({ name, clusterName, matchLabels: {} });
 
-test("a lone word silences nothing on a production cluster, but a sibling's dev stays dev there", async () => {
+test("a guessed stage suppresses no page on a production cluster, but a dev that a sibling confirms stays dev", async () => {
   await using it = await start("gitops-dev", "data-integration", "wiki-dev", "wiki-prod");
   expect(await it.crash("workbench/editor harbour", "pipes/importer harbour", "envs/dev/wiki harbour")).toEqual([
     "trigger data-integration-pipes-importer",
@@ -62,14 +62,14 @@ test("a label role, a cluster's name and Fleet's target give stages, and a label
   ]);
 });
 
-test("of the clusters that Rancher calls dev, shop-staging and prod, only the last pages", async () => {
+test("of the clusters that Rancher names dev, shop-staging and prod, only the last pages", async () => {
   await using it = await start("market", "town");
   expect(await it.crash("market/cart c-7k2xq", "market/cart c-x9r3t")).toEqual([down("cart", "in dev")]);
   expect(await it.crash("market/pay c-4hn8w")).toEqual([down("pay", "in staging")]);
   expect(await it.crash("market/pay c-p5d2m")).toEqual(["trigger market-market-pay", down("pay", "in prod")]);
 });
 
-test("an alert outlasts the coming of a sibling, and an outage pages when the sibling goes", async () => {
+test("an alert stays open when a sibling is added, and an outage pages when the sibling is removed", async () => {
   await using it = await start("gitops-dev", "town");
   const [editor, key] = ["workbench/editor harbour", "gitops-dev-workbench-editor"];
   await it.crash(editor);
@@ -86,7 +86,7 @@ test("an alert outlasts the coming of a sibling, and an outage pages when the si
   expect([await it.heal(editor), series(it)]).toEqual([[`resolve ${key}`, "✅ editor 1.1 has recovered in prod"], []]);
 });
 
-test("an outage under a lone word pages as soon as its cluster is labelled as production", async () => {
+test("an outage in a guessed stage pages as soon as its cluster is labelled as production", async () => {
   await using it = await start("gitops-dev", "town");
   expect(await it.after(() => it.fleet.setClusterLabels("harbour", {}))).toEqual([]);
   expect(await it.crash("workbench/editor harbour")).toEqual([down("editor", "in dev")]);

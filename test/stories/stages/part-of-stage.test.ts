@@ -7,7 +7,8 @@ import { bundles, withoutBundle } from "../bundles/estate.ts";
 import { columnsOf } from "../../support/samples/ask-history.ts";
 import { chart, deploysMs, startWorld, tags } from "./world.ts";
 
-// Production has several clusters. Its name stands alone only for a change that is on all of the app's clusters there.
+// Production has several clusters. Its name appears without a cluster list only if a change is on all of the app's clusters
+// there.
 
 const three = ["harbour", "mole", "quay"];
 const onEach = (sites: readonly string[], value: string) => Object.fromEntries(sites.map((it) => [it, value]));
@@ -75,13 +76,13 @@ test("a comment adds up the clusters of its GitRepos, and counts those that are 
   }
 });
 
-test("apps that were changed on different clusters each have their own", async () => {
+test("apps that were changed on different clusters each list their own clusters", async () => {
   await using it = await startSites();
   await it.merge("Raise", { ...inFolders("wiki", { mole: "1.1" }), ...inFolders("radio", onEach(three, "1.1")) }, deploysMs);
   expect((await it.toldTo(1))[0]).toBe("✅ radio 1.1 in prod and wiki 1.1 in prod (mole) are deployed");
 });
 
-test("no success speaks for the clusters on which the commit fails", async () => {
+test("a success does not cover the clusters on which the commit fails", async () => {
   await using it = await startSites();
   await it.merge("Raise", inFolders("radio", { harbour: "1.1", mole: "1.l", quay: "1.l" }), failsMs);
   expect(it.headlines().filter((line) => line.startsWith("✅"))).toEqual(["✅ radio 1.0 → 1.1 is deployed to prod (harbour)"]);
@@ -138,7 +139,7 @@ test("an app that leaves its clusters one after the other has left the stage", a
   expect(await it.toldTo(1)).toEqual(["✅ wiki is removed from prod", expect.stringContaining("from prod (mole)")]);
 });
 
-test("a long list has an app once, although its clusters got different versions", async () => {
+test("a long list shows an app once, although its clusters got different versions", async () => {
   await using it = await startSites();
   const others = ["cart", "kiosk", "till", "zoo"].map((app) => inFolders(app, onEach(three, "1.0")));
   await it.merge("Add", Object.assign(inFolders("atlas", { harbour: "1.0", mole: "1.0", quay: "2.0" }), ...others), deploysMs);

@@ -8,7 +8,7 @@ import type { Twin } from "./twins.ts";
 import { chart, deploysMs, startWorld, tags, type World } from "./world.ts";
 
 const names = ["cart", "web"];
-/** No version of it ever changes. */
+/** An app whose version never changes. */
 const bystander = "wiki";
 /** Production has two spellings. */
 const stages = ["dev", "prod", "test", "production"];
@@ -47,7 +47,7 @@ class Plot {
     if (then !== "nothing" && !isBroken) await this.#crash(then === "crash" ? [app] : [...names, bystander], cluster);
   }
 
-  /** A failed Job holds up other changes only within its GitRepo. So the next change is its repair. */
+  /** A failed Job blocks other changes only within its GitRepo, so the next change is its fix. */
   async breakJob(): Promise<void> {
     for (const text of ["a: [", "{}"]) {
       const { number } = await this.#it.merge("Job", { [`apps/${bystander}/fleet.yaml`]: `${text}\n` }, 0);
@@ -65,7 +65,7 @@ class Plot {
     }
   }
 
-  /** Each change touches one app. So an outage of several blames no change that was deployed. */
+  /** Each change touches one app, so an outage of several apps must not blame a deployed change. */
   #judgeOutage(): void {
     const [before, { after, said }] = [this.rests.at(-2)!, this.rests.at(-1)!];
     for (const [index, now] of said.entries()) {
@@ -113,8 +113,8 @@ function chatOfAll(): object {
 }
 
 /**
- * Plays a random story in which each stage has its own version, and some versions cannot be pulled. After each merge, the alerts
- * of a pager with `when: production` must be those of the apps that fail on production's clusters.
+ * Runs a random story in which each stage has its own version, and some versions cannot be pulled. After each merge, a pager with
+ * `when: production` must have alerts for exactly the apps that fail on production's clusters.
  */
 export async function playPromotions(seed: number, playing: Playing<World> & { readonly hasStages?: boolean } = {}) {
   const { hasStages = false, sabotage } = playing;

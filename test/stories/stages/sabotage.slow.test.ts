@@ -45,7 +45,7 @@ test.each([
   expect(found).toContainEqual(expect.stringMatching(/only in this fleet: #1 is blamed in the chat/));
 });
 
-test("sabotage: it is found if an outage mentions the author of a deployed change", async () => {
+test("sabotage: the check fails if an outage mentions the author of a deployed change", async () => {
   const sabotage = altering(/degraded/, "degraded <@U7>");
   await expectFound(/which is an outage: #7 is blamed in the chat/, (seed) => playPromotions(seed, { fleet, sabotage }));
 });
@@ -53,7 +53,7 @@ test("sabotage: it is found if an outage mentions the author of a deployed chang
 test.each([
   ["misses a spelling of production", 'stage == "prod"', /fails for \[\w.*, but \[\] page/, 5],
   ["counts every stage", "true", /fails for \[\], but \[\w/, 2],
-])("sabotage: it is found if the filter %s", async (_, when, finding, first) => {
+])("sabotage: the check fails if the filter %s", async (_, when, finding, first) => {
   const sabotage = (it: OnCall) => it.stage.notify("pagerduty", plain(shipped("pagerduty", { when })));
   await expectFound(finding, (seed) => playPromotions(seed, { fleet, sabotage }), first);
 });

@@ -50,7 +50,7 @@ test("a bad bump of another app in the same poll is not the application's failur
   await it.merge("Bump cart", { ...labelled({ cart }), ...tags("cart", { dev: "1.1", prod: "1.1" }) }, 0);
   await it.merge("Bump pay", tags("pay", { dev: "1.l", prod: "1.l" }), failsMs);
   expect([it.verdict(1), it.verdict(2)]).toEqual(Array(2).fill("✅ cart is deployed to dev and prod (as cart)"));
-  // The application's readers learn neither the other apps, nor the versions in the configuration.
+  // The application's readers see neither the other apps nor the versions in the configuration.
   expect(it.comments(2).join()).not.toMatch(/pay|1\.1/);
 });
 
@@ -65,7 +65,7 @@ test.each([false, true])("a bump for dev is deployed to dev; cart fails in prod:
   expect(it.verdict(1)).toBe("✅ cart is deployed to dev (as cart)");
 });
 
-test("a bad bump for dev fails there, until it is mended", async () => {
+test("a bad bump for dev fails there, until it is fixed", async () => {
   await using it = await start();
   await it.merge("Bump", { ...labelled({ cart: await it.develop("src/basket.go") }), ...tags("cart", { dev: "1.l" }) }, failsMs);
   expect(it.verdict(1)).toMatch(/^❌ cart failed in dev/);
@@ -81,7 +81,7 @@ test("with a label for each stage, the pull request follows its promotion", asyn
   expect(it.verdict(1)).toBe("✅ cart is deployed to dev and prod");
 });
 
-test("an application of two bundles fails with either", async () => {
+test("an application with two bundles fails if either of them fails", async () => {
   await using it = await start();
   await it.merge("Label pay", labelled({ cart: it.begin }, "pay"), deploysMs);
   const cart = await it.develop("src/basket.go");

@@ -6,7 +6,7 @@ import { apps, failsMs } from "../apps/on-call.ts";
 import { bundles } from "../bundles/estate.ts";
 import { type World, chart, deploysMs, startWorld, tags } from "./world.ts";
 
-// What is said with the README's install and Slack, and without `targets`. c1 is dev, c3 is test, and c2 is prod.
+// The reports with the README's install and Slack, and without `targets`. c1 is dev, c3 is test, and c2 is prod.
 
 const files = { ...apps("wiki"), ...chart("web", { dev: "1.0", test: "1.0", prod: "1.0" }) };
 
@@ -34,7 +34,7 @@ describe.each([
   ["labels", true, ["dev", "test", "prod"]],
   ["no labels", false, ["c1", "c3", "c2"]],
 ])("with %s", (_, hasLabels, places) => {
-  test("each step of a promotion names only its own place", async () => {
+  test("each step of a promotion names only where it deploys", async () => {
     await using it = await startWorld({ files, hasLabels });
     for (const [index, stage] of ["dev", "test", "prod"].entries()) {
       const { number } = await it.merge(stage, tags("web", { [stage]: "1.1" }), deploysMs);
@@ -59,7 +59,7 @@ describe.each([
     expect([it.headlines().filter((text) => !text.startsWith("✅")), it.newPosts("/pagerduty")]).toEqual([[], []]);
   });
 
-  test("a fix that fails too is not blamed, also if a change of dev follows it at once", async () => {
+  test("a fix that also fails is not blamed, even if a change of dev follows immediately", async () => {
     await using it = await startWorld({ files, hasLabels });
     await it.merge("Wrong", tags("web", { prod: "1.l" }), failsMs);
     it.headlines();
@@ -69,7 +69,7 @@ describe.each([
       expect.stringContaining("before this commit"),
       expect.stringContaining("before this commit"),
     ]);
-    // Without labels, the tag of only some clusters is not known, so nothing shows that the version is another.
+    // Without labels, a tag that only some clusters have is unknown, so nothing shows that the version differs.
     const update = "❌ web 1.0 → 2.l (set in values) is still failing in prod";
     expect(it.chat().filter((text) => text.startsWith("❌"))).toEqual(hasLabels ? [update] : []);
   });
@@ -86,7 +86,7 @@ test("many clusters without labels are counted", async () => {
   ]);
 });
 
-test("status and the board show each stage with its version, and what it lacks", async () => {
+test("status and the board show each stage with its version, and what it is missing", async () => {
   await using it = await startWorld({ files });
   await it.merge("All", tags("web", { dev: "1.1", test: "1.1", prod: "1.1" }), deploysMs);
   await it.merge("Dev", tags("web", { dev: "1.2" }), deploysMs);
@@ -99,7 +99,7 @@ test("status and the board show each stage with its version, and what it lacks",
   expect(board(it, "web")).toEqual(["dev deployed 1.2", "test deployed 1.1", "prod deployed 1.1"]);
 });
 
-test("a failure on production's clusters is in prod, in every output", async () => {
+test("every output reports a failure on production's clusters as in prod", async () => {
   await using it = await startWorld({ files });
   await it.merge("All", tags("web", { dev: "1.1", test: "1.1", prod: "1.l" }), failsMs);
   const page = it.newPosts("/pagerduty").map((post) => (post["payload"] as { summary: string }).summary);
@@ -116,7 +116,7 @@ test("a failure on production's clusters is in prod, in every output", async () 
   expect(board(it, "web").map((cell) => cell.replace(/ \S+$/, ""))).toEqual(["dev deployed", "test deployed", "prod failed"]);
 });
 
-test("the status of a change that fails in prod lists no cluster of a dev that was ill before", async () => {
+test("the status of a change that fails in prod lists no cluster of a dev that was already unhealthy", async () => {
   await using it = await startWorld({ files });
   it.setHealthy("web", "c1", false);
   await it.pass();
@@ -139,7 +139,7 @@ test("a change whose app a later change removes still names its stages", async (
   expect((await it.toldTo(2))[0]).toBe("✅ wiki is removed from dev, test and prod");
 });
 
-test("an event about several apps says which of them it concerns in which stage", async () => {
+test("an event about several apps lists the affected stages of each app", async () => {
   await using it = await startWorld({ files: { ...files, ...chart("pay", { prod: "1.0" }) }, logsApps: true, isSilent: false });
   await it.merge("Both", { ...tags("web", { dev: "1.1" }), ...tags("pay", { prod: "1.1" }) }, deploysMs);
   const events = it.stage.webhooks.map((body) => JSON.parse(body) as { type: string; data: object });

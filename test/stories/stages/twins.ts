@@ -2,7 +2,7 @@ import { verdictOf } from "../../../simulator/world/comment-table.ts";
 import type { DrawnFleet } from "../random/fleet.ts";
 
 // The law of twins: a story with `targets` and the same story with only labels name the same stages and versions for each change.
-// It reads what receivers got, and imports no product.
+// This check reads only what receivers got, and imports no product code.
 
 interface Changed {
   readonly name: string;
@@ -52,12 +52,12 @@ function stagesIn(text: string): readonly string[] {
 }
 
 /**
- * A first line with targets sums up several rows by the worst. So only a success has the very same words, apart from the name of
- * a fix that only one stage has needed, and of a later edit that only one stage has run.
+ * With targets, the first line summarizes several rows by the worst one. So only a success has identical text, apart from the
+ * name of a fix that only one stage has needed, and of a later edit that only one stage has run.
  */
 function ofComments(withTargets: string, withLabels: string, { division, stages }: DrawnFleet): readonly string[] {
   const [one = "", other = ""] = [withTargets, withLabels].map((it) => (it === "" ? "" : withoutLater(verdictOf(it))));
-  // Trouble in the GitRepos of single clusters is told by the names of those clusters.
+  // If each cluster has its own GitRepo, problems are reported with the cluster names.
   const named = stagesIn(
     division === "a GitRepo for each cluster"
       ? other.replaceAll(/\b(?:house-)?(c\d+)\b/g, (_, it: string) => stages[it] ?? "")
@@ -70,7 +70,7 @@ function ofComments(withTargets: string, withLabels: string, { division, stages 
   return isAlike ? [] : [`the comment says "${one}" with targets, and "${other}" with labels`];
 }
 
-/** What the events say of a pull request: each app in each stage, and each version of an app. */
+/** What the events report for a pull request: each app in each stage, and each version of an app. */
 function claims({ events }: Twin, number: number): ReadonlySet<string> {
   const own = events.filter((it) => it.data.pullRequests.some((named) => named.number === number));
   return new Set(

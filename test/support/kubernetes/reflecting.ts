@@ -15,7 +15,7 @@ export interface Reflecting {
   recovered: number;
 }
 
-/** A reflector of Bundles whose records are their names; ends with the test. */
+/** A reflector of Bundles that uses their names as records. It stops when the test ends. */
 export async function reflecting(
   { client, clock }: { readonly client: KubernetesClient; readonly clock: Clock },
   work: (it: Reflecting) => Promise<void>,

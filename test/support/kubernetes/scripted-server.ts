@@ -8,7 +8,7 @@ export interface ScriptedServer {
   readonly requests: readonly string[];
 }
 
-/** One answer: `watch` says whether a watch was asked for. */
+/** Writes one response to a list or watch request. */
 export type ScriptedAnswer = (response: ServerResponse) => void;
 
 /**

@@ -6,7 +6,7 @@ import { VirtualClock } from "../../../src/clock/virtual-clock.ts";
 import { KubernetesClient } from "../../../src/kubernetes/client.ts";
 import { credentialsOf } from "./credentials-of.ts";
 
-/** An API server of one test, and a client on a clock that stands still until the test moves it. */
+/** An API server for one test, and a client whose clock is paused until the test advances it. */
 export interface SimulatedCluster {
   readonly objects: KubernetesObjects;
   readonly api: KubernetesApi;
@@ -18,7 +18,7 @@ export interface SimulatedCluster {
 
 export const startMs = Date.UTC(2026, 10, 23, 12);
 
-/** Starts a cluster before each test and ends it after. Read the result inside of tests only. */
+/** Starts a cluster before each test and stops it afterwards. Use the result only inside tests. */
 export function useSimulatedCluster(): () => SimulatedCluster {
   let cluster: SimulatedCluster | null = null;
   const clients: KubernetesClient[] = [];
@@ -44,7 +44,7 @@ export function useSimulatedCluster(): () => SimulatedCluster {
   };
 }
 
-/** Writes an object as somebody else would. */
+/** Writes an object as another client would. */
 export function write(
   objects: KubernetesObjects,
   kind: KubernetesKind,

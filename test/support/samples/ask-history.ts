@@ -10,7 +10,7 @@ export interface Asked {
   /** An app, a GitRepo or a cluster. */
   readonly name?: string;
   readonly pullRequest?: number;
-  /** That of the pull request. */
+  /** The repository of the pull request. */
   readonly repository?: string;
   readonly cluster?: string;
   readonly at?: string;
@@ -18,7 +18,7 @@ export interface Asked {
   readonly view?: Partial<TerminalView>;
 }
 
-/** The answer of `status` or `history` about these histories, without a cluster to read them from. */
+/** The output of `status` or `history` for these histories, without a cluster to read them from. */
 export function askHistory(subcommand: "status" | "history", all: readonly RolloutHistory[], asked: Asked = {}): CommandOutput {
   const { name = "", pullRequest: number, cluster = "", at = "", present = emptyLiveStatus } = asked;
   const now = Math.max(...all.map((it) => it.current.sinceMs)) + 3_600_000;
@@ -32,7 +32,7 @@ export function askHistory(subcommand: "status" | "history", all: readonly Rollo
   return answer;
 }
 
-/** These columns of each row of an answer's table, joined by " | ". Empty cells and the notes below a row are left out. */
+/** These columns of each row of the output's table, joined by " | ". Empty cells and the notes below a row are omitted. */
 export function columnsOf(answer: CommandOutput, ...titles: readonly string[]): readonly string[] {
   const [table = ""] = /^[A-Z ]+$(?:\n.+)*/m.exec(answer.text()) ?? [];
   const [head = "", ...rest] = table.split("\n");

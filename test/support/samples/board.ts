@@ -10,7 +10,7 @@ import type { Settings } from "../../../src/settings/settings.ts";
 import { sampleFleetCounts } from "./busy-weeks.ts";
 import { sampleSettings } from "./settings.ts";
 
-/** Stores histories as Signalman would, in place of those with the same names. */
+/** Stores histories as Signalman would, replacing those with the same names. */
 export function writeHistories(objects: KubernetesObjects, histories: readonly RolloutHistory[]): void {
   const options = { nowMs: Date.now() };
   for (const history of histories) {

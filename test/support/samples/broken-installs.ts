@@ -7,7 +7,7 @@ import { readmeInstall } from "./readme-install.ts";
 export const hookWith = (name: string, key = "token") =>
   `destinations: [{ name: hook, webhook: { url: https://example.com, auth: { bearer: { secretRef: { name: ${name}, key: ${key} } } } } }]`;
 
-/** Stores what `run` has after GitHub has rejected every report of fleet-default/shop for half an hour. */
+/** Stores the state of `run` after GitHub has rejected every report of fleet-default/shop for half an hour. */
 export function addRejectedReports(stage: DoctorStage, reason = "NotInstalled"): void {
   const player = new LookingAhead();
   const message = "the GitHub App is not installed";

@@ -1,6 +1,6 @@
 import { request as httpRequest } from "node:http";
 
-/** As much of a browser as following GitHub's manifest flow takes. */
+/** A minimal browser, sufficient to follow GitHub's manifest flow. */
 
 export interface ShownPage {
   readonly status: number;
@@ -20,12 +20,12 @@ export async function startForm(page: string): Promise<{ readonly action: string
   return { action: unescaped(action), manifest: unescaped(manifest) };
 }
 
-/** Presses the button, agrees on GitHub, and follows the way back; returns the last page's HTML. */
+/** Presses the button, confirms on GitHub, and follows the redirect back. Returns the last page's HTML. */
 export async function followManifest(page: string): Promise<string> {
   return (await pageAt(await wayBack(page))).html;
 }
 
-/** Presses the button and agrees on GitHub; returns the address to which GitHub sends the browser. */
+/** Presses the button and confirms on GitHub. Returns the URL to which GitHub redirects the browser. */
 export async function wayBack(page: string): Promise<string> {
   const { action, manifest } = await startForm(page);
   const agreed = await fetch(action, { method: "POST", body: new URLSearchParams({ manifest }), redirect: "manual" });
@@ -46,7 +46,7 @@ function unescaped(html: string): string {
   return html.replaceAll(/&(?:quot|lt|gt|amp|#x\w\w);/g, (it) => known[it] ?? it);
 }
 
-/** The status that a request gets under another Host, which fetch does not let one choose. */
+/** The status of a request with a different Host header, which fetch cannot set. */
 export async function statusUnder(host: string, url: string): Promise<number> {
   const { promise, resolve, reject } = Promise.withResolvers<number>();
   const asked = httpRequest(url, { headers: { host } }, (response) => {

@@ -6,7 +6,7 @@ import { sampleHistory, samplePastRollout } from "./rollout-history.ts";
 
 export interface SampleBundle extends Partial<BundleNames> {
   readonly folder: string;
-  /** The number and the title of its last pull request, and the tag that this set. */
+  /** The number and title of its last pull request, and the tag that the pull request set. */
   readonly last?: readonly [number: number, title: string, tag: string];
 }
 

@@ -19,11 +19,11 @@ const clusters: Readonly<Record<string, readonly string[]>> = { d: ["lab"], s: [
 
 export interface Plan {
   readonly app: string;
-  /** How its stages are told apart. Apps with folders share the monorepo `deploy`. */
+  /** How its stages are distinguished. Apps with folders share the monorepo `deploy`. */
   readonly layout: "targets" | "folders" | "branches" | "helmOps";
   /** The pull request before the first. */
   readonly from: number;
-  /** For each stage, one letter for each change, oldest first. A space is a change that went out with the next. */
+  /** For each stage, one letter for each change, oldest first. A space is a change that was deployed with the next one. */
   readonly stages: Readonly<Record<string, string>>;
   /** The changes, from 0, that a bot pushed without a pull request. */
   readonly pushed?: readonly number[];
@@ -111,7 +111,7 @@ function recognisable(history: RolloutHistory, names: readonly string[]): Rollou
   };
 }
 
-/** Change number `index` of an app. Between folders, a later stage gets a pull request of its own. */
+/** Change number `index` of an app. If stages are folders, a later stage gets its own pull request. */
 function changeOf(plan: Plan, stage: string, index: number) {
   const { app, layout, from, major, pushed } = plan;
   const version = `${major}.${index}.0`;
@@ -142,7 +142,7 @@ function rolloutsOf(plan: Plan, stage: string, lastMs: number): PastRollout[] {
     const startedMs = lastMs - (left * 19 + ((left * left) % 7) * 2) * hourMs;
     const brought = Array.from({ length: index + 1 - deployed }, (_, it) => changeOf(plan, stage, deployed + it).lastChange);
     const { number, version, versions, lastChange } = changeOf(plan, stage, index);
-    // A pull request waits for each later one that goes out with it.
+    // A pull request is merged earlier for each later one that is deployed with it.
     const mergedMsOf = (own: number) => startedMs - (2 + (number - own) * 19 * 60) * minuteMs;
     const ofGit = {
       title: lastChange.number === undefined ? lastChange.title : `Merge pull request #${number} from acme/work-${number}`,

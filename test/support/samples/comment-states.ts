@@ -38,7 +38,7 @@ const cartDev = ofGitRepo("cart-dev", { gitRepoApp: { name: "cart", stage: "dev"
 const prod = (fields: Partial<CommentRow>) => [stageRow("prod", { changes: undefined, ...fields })];
 const [dev, test] = [stageRow("dev"), stageRow("test")];
 const waiting = { state: "inProgress", ready: 0, detail: toWaitingDetail({ prefix: "0/3 clusters ready, 3 paused" }) } as const;
-/** A failure that began at 12:03, and not with the row's commit. */
+/** A pre-existing failure that began at 12:03, not with the row's commit. */
 export const standing = (change: PreexistingFailureInfo["change"]) =>
   ({ kind: "standing", change, sinceMs: Date.UTC(2026, 10, 22, 12, 3), beganLater: true }) as const;
 const drift = { state: "failed", isDrift: true, ready: 2, failed: 1, failedNames: ["oslo"] } as const;

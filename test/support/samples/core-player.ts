@@ -11,13 +11,13 @@ import { noOthers } from "./rollout-inputs.ts";
 import type { SecretNeed } from "../../../src/core/state/secret-needs.ts";
 import type { SecretCheck } from "../../../src/core/state/secret-checks.ts";
 
-/** Drives the core. Saves succeed by default, and history queries get no answer, except those for `head`. */
+/** Drives the core. Saves succeed by default, and history queries get no response, except those for `head`. */
 const watching: CoreInput = { kind: "watched", span: { fromMs: 0, untilMs: Infinity } };
 
 export class CorePlayer {
-  /** It counts from the next `restart`. */
+  /** Takes effect at the next `restart`. */
   policy = allowAnyRepository;
-  /** Set it to look ahead, from the next `restart` on. It answers each check of Secrets. */
+  /** Set it to check Secrets in advance, from the next `restart` on. It returns the result of each check. */
   checkSecrets: ((need: SecretNeed) => SecretCheck) | null = null;
   isOwnHost = (host: string) => host !== "dev.azure.com";
   state = this.#newState();
@@ -32,9 +32,9 @@ export class CorePlayer {
   report: NotificationReport | null = null;
   readonly reports: NotificationReport[] = [];
   readonly warnings: NotificationWarning[] = [];
-  /** The head of every branch; "" if the host does not say. */
+  /** The head of every branch; "" if the host does not report it. */
   head = "";
-  /** Answers the other questions to the git host. */
+  /** Responds to the other queries to the git host. */
   answer: (inquiry: GitQuery) => GitQueryResult = () => ({ kind: "noRepository", reason: "" });
   outcome: SendOutcome | ((send: Send) => SendOutcome) = { kind: "delivered" };
   now = Date.UTC(2026, 10, 23, 12);

@@ -7,7 +7,7 @@ const urlOf = (name: string) => `https://${name}.example.com/hook`;
 const ahead = { kind: "relation", relation: "ahead", commits: [] } as const;
 const refused = { kind: "retry", reason: "connection refused", notBeforeMs: 0, endpointUntilMs: 0 } as const;
 
-/** A commit counts as deployed only if the agent was seen to answer it, so a rollout takes two steps. */
+/** A commit counts as deployed only if the agent was seen to react to it, so a rollout takes two steps. */
 const stages = ["applied", "ready"] as const;
 
 function objectsOf(name: string, version: number, stage: (typeof stages)[number]): CoreInput[] {
@@ -30,7 +30,7 @@ export class DeadReceiver extends CorePlayer {
       ...put({ ...cluster("c0"), kind: "Cluster" }, "c0"),
       ...objectsOf("busy", 0, "ready"),
     );
-    // In batches, because a call takes only so many arguments.
+    // In batches, because a call accepts a limited number of arguments.
     for (const batch of Map.groupBy(names, (_, index) => Math.floor(index / 500)).values()) {
       this.rest(...batch.flatMap((name) => objectsOf(name, 0, "ready")));
       for (const stage of stages) this.rest(...batch.flatMap((name) => objectsOf(name, 1, stage)));
@@ -60,7 +60,7 @@ export class DeadReceiver extends CorePlayer {
       this.now += gapMs;
       for (const stage of stages) {
         let inputs = objectsOf("busy", this.#version, stage);
-        // Like the engine, ask for the next due time after every step.
+        // Like the engine, get the next due time after every step.
         while (getNextStepMs(this.state) <= this.now || inputs.length > 0) inputs = this.turn(...inputs);
       }
     }

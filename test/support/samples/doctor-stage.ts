@@ -84,7 +84,7 @@ export class DoctorStage {
     for (const [place, stage] of Object.entries(on)) this.put(bundleDeployment(rollout, place, stage));
   }
 
-  /** A GitRepo that Fleet has not looked at. */
+  /** A GitRepo that Fleet has not reconciled. */
   gitRepo(fullName: string, repo: string, metadata: object = {}): void {
     const [namespace = "", name = ""] = fullName.split("/");
     this.put({ kind: "GitRepo", metadata: { namespace, name, ...metadata }, spec: { repo } });
@@ -113,7 +113,7 @@ export class DoctorStage {
     this.put({ kind, metadata: { name, ...(namespace && { namespace }) }, spec: written, status });
   }
 
-  /** What the README's install leaves in the cluster, while it runs. The objects come from the plain manifests. */
+  /** The objects of the README's install while it is running. They come from the plain manifests. */
   async install({ args = ["--require-secret-label"], env = {}, replicas = 2, isByHelm = true }: Installing = {}): Promise<void> {
     const texts = await Promise.all(["signalman", "secrets-one-namespace"].map((it) => readFile(`deploy/${it}.yaml`, "utf8")));
     const all = texts.flatMap((it) => parseAllDocuments(it)).map((it) => it.toJS() as Written);
@@ -135,7 +135,7 @@ export class DoctorStage {
     this.put({ kind: "Lease", metadata: { namespace: "signalman", name: "signalman" }, spec });
   }
 
-  /** Refuses the requests for these kinds, except in one namespace. */
+  /** Denies the requests for these kinds, except in one namespace. */
   forbid(plurals: readonly string[], exceptIn?: string): void {
     const fault = { kind: "status", code: 403, reason: "Forbidden", message: "forbidden" } as const;
     this.api.faults.add({ fault, when: (it) => plurals.includes(it.kind?.plural ?? "") && it.namespace !== exceptIn });
@@ -188,7 +188,7 @@ export function useDoctorStage(): (lacksGroup?: string) => Promise<DoctorStage> 
   };
 }
 
-/** Three clusters in two stages, and two apps, of which one is sick. */
+/** Three clusters in two stages, and two apps, one of which is unhealthy. */
 export function addUsualFleet(stage: DoctorStage): DoctorStage {
   stage.fleetConfig("v0.16.1");
   stage.cluster("berlin", { env: "staging" });

@@ -12,11 +12,11 @@ const label = "a valid label must be an empty string or consist of alphanumeric 
 
 export interface QuotingError {
   readonly text: (value: string) => string;
-  /** The resource, the field and the cause, as far as the error has them. */
+  /** The parts that must remain visible: the resource, the field and the cause, as far as the error has them. */
   readonly stays: readonly string[];
 }
 
-/** Errors that print a whole object. No bundle's may show it. */
+/** Errors that print a whole object. The object must not be shown for any bundle. */
 export const dumpingErrors: Readonly<Record<string, QuotingError>> = {
   "a Pod template as JSON": {
     text: (value) =>

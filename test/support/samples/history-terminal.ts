@@ -16,8 +16,8 @@ import { holdDeadlines } from "../../hold-deadlines.ts";
 const kind = kinds.rolloutHistory;
 
 /**
- * A terminal in UTC at `stagedNowMs`, until the test ends. Its cluster has these histories and nothing else; with null it
- * lacks the CRDs too. The current context has the namespace `fleet-default`, and the context `team` has `team-a`.
+ * A terminal in UTC at `stagedNowMs`, until the test ends. Its cluster has these histories and nothing else; with null the CRDs
+ * are missing too. The current context has the namespace `fleet-default`, and the context `team` has `team-a`.
  */
 export async function historyTerminal(histories: readonly RolloutHistory[] | null) {
   const objects = new KubernetesObjects({

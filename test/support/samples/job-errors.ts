@@ -1,4 +1,4 @@
-// The forms of the errors that `fleet apply` of Fleet 0.16.1 gave against servers that fail. All are about the folder apps/cache.
+// The errors that `fleet apply` of Fleet 0.16.1 returned for failing servers. All are about the folder apps/cache.
 
 const ofFolder = 'failed to process bundle: failed reading resources for "apps/cache": ';
 const hash = "5e".repeat(32);
@@ -26,7 +26,7 @@ export const jobErrors = {
   passwordExpired: ofIndex(`failed to read helm repo from ${server}/index.yaml, error code: 401`),
   versionGone: ofIndex("no chart version found for keystore-4.2.0"),
   tagGone: ofRegistry("charts.example.test/keystore:4.2.0: not found"),
-  // The next three follow the sources of Fleet and Helm.
+  // The next three are based on the source code of Fleet and Helm.
   apiServerDown: "etcdserver: request timed out",
   brokenValues: ofDependency("cannot load values.yaml: cannot unmarshal yaml document: yaml: line 1: did not find expected key"),
   hidden: "Unknown error",

@@ -12,7 +12,7 @@ import { errorOf } from "./fleet-errors.ts";
 
 type Fields = Partial<BundleDeploymentRecord>;
 
-/** One GitRepo on the clusters c0, c1, …, judged without streams. At the start the commit "first" runs everywhere. */
+/** One GitRepo on the clusters c0, c1, …, evaluated without streams. At the start the commit "first" runs everywhere. */
 export class JudgedFleet {
   now = Date.UTC(2026, 10, 23, 12);
   readonly clusters: readonly string[];
@@ -31,7 +31,7 @@ export class JudgedFleet {
     this.pass(60_000);
   }
 
-  /** A commit with new options for the clusters `changed`. Those that are not silent apply them. */
+  /** A commit with new options for the clusters `changed`. Those that are online apply them. */
   push(name: string, changed: readonly string[] = []): void {
     this.#begin(name, {});
     this.#put(bundle(this.#rollout), "bundle");
@@ -47,7 +47,7 @@ export class JudgedFleet {
     this.#begin(name, { outcome: "failed", message: errorOf(message) });
   }
 
-  /** A new attempt at the same commit. Fleet makes a Job for it when it observes the edit. */
+  /** A new attempt at the same commit. Fleet creates a Job for it when it observes the edit. */
   editGitRepo({ observedGeneration = 2 } = {}): void {
     this.#put(gitRepo(this.#rollout), "shop", { generation: 2, observedGeneration });
     if (observedGeneration === 2) this.#put(job(this.#rollout, { uid: "shop", generation: 2 }), "edited");
@@ -68,7 +68,7 @@ export class JudgedFleet {
     });
   }
 
-  /** Shows the changes so far, and lets time pass without a verdict. */
+  /** Tracks the changes so far, and advances time without computing a verdict. */
   tick(ms: number): void {
     updateMemory(this.#memory, this.#view, this.now);
     this.now += ms;
@@ -81,7 +81,7 @@ export class JudgedFleet {
     return evaluateRollout({ view: this.#view, memory: this.#memory, ...this.#standards }, this.now).rollout;
   }
 
-  /** The git host names another commit as the head of the branch. */
+  /** The git host reports another commit as the head of the branch. */
   moveBranch(): void {
     recordBranchHead(this.#memory, { sha: shaOf("newer"), requestedMs: this.now });
   }

@@ -20,7 +20,7 @@ export function pathsOf({ files }: Landing): readonly string[] | null {
   return files && [...new Set(files.flatMap((it) => [it.path, it.oldPath]))].sort();
 }
 
-/** What a ledger finds left of each pull request after the landings, by title: "whole", or "undone by undo". */
+/** What remains of each pull request in a ledger after the landings, by title: "whole", or "undone by undo". */
 export function leftAfter(landings: readonly Landing[]): Readonly<Record<string, string>> {
   const move = { to: { commit: "head", ms: 0, ready: 0, total: 0 }, gained: landings, lost: [], isExact: true };
   const { entries } = advanceLedger(emptyLedger, move, { locate: () => "inside", numberPrefix: "#" });

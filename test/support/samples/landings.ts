@@ -12,7 +12,7 @@ export function sampleLanding(pullRequest: PullRequest): Landing {
   return { commit: pullRequest.mergeCommit, pullRequest, files: [file], carries: [] };
 }
 
-/** A host that lists these pull requests for each range. null: it has not answered yet. */
+/** A host that lists these pull requests for each range. null: it has not responded yet. */
 export function listing(pullRequestsIn: (base: string, head: string) => readonly PullRequest[] | null): OfLandings {
   const seen = new Map<number, PullRequest>();
   return {
@@ -27,7 +27,7 @@ export function listing(pullRequestsIn: (base: string, head: string) => readonly
 
 export const withoutLandings = listing(() => []);
 
-/** Pull request `number`, which changed the target and has this word since the commit c4. */
+/** Pull request `number`, which changed the target and has had this status since the commit c4. */
 export function sampleEntry(number: number, state: Partial<EntryState>, fields: Partial<Entry> = {}): Entry {
   return {
     number,

@@ -61,7 +61,7 @@ export function oneCluster(now: number): readonly RolloutHistory[] {
   return [gitRepoWith(bundles, { namespace: "fleet-local", clusters: [{ name: "home-prod-1" }], rollouts: [install] })];
 }
 
-/** 40 apps in three stages. `pihole` fails in production by commit 7, and two apps have changed today. */
+/** 40 apps in three stages. `pihole` fails in production because of commit 7, and two apps have changed today. */
 export function threeStages(now: number): readonly RolloutHistory[] {
   const install = changeAt(1, now - 200 * hourMs, "Install everything");
   const changes: Readonly<Record<number, PastRollout>> = {

@@ -1,7 +1,7 @@
 import type { Entry } from "../../../src/core/pull-requests/entry.ts";
 import { type Ledger, getEntryId, isEntryOpen } from "../../../src/core/pull-requests/ledger.ts";
 
-/** The invariants that stand at the fields of `Entry`. */
+/** The invariants that are documented on the fields of `Entry`. */
 const invariants: Readonly<Record<string, (entry: Entry, ledger: Ledger) => boolean>> = {
   "is the only entry of its landing": (entry, { entries }) =>
     entries.filter((it) => getEntryId(it) === getEntryId(entry)).length === 1,

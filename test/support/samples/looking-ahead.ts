@@ -7,7 +7,7 @@ import type { CoreInput } from "../../../src/core/step.ts";
 import { CorePlayer } from "./core-player.ts";
 import { put } from "./rollout-inputs.ts";
 
-/** The core as `run` makes it, in a cluster whose Secrets are only names. */
+/** The core as `run` creates it, in a cluster whose Secrets are only names. */
 export class LookingAhead extends CorePlayer {
   /** NAMESPACE/NAME. */
   readonly secrets = new Set<string>();

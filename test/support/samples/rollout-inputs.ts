@@ -4,7 +4,7 @@ import type { FleetRecord } from "../../../src/core/fleet/record.ts";
 import type { CoreEffect } from "../../../src/core/state/core-effect.ts";
 import type { CoreInput } from "../../../src/core/step.ts";
 
-/** Answers a query for other shards' state with an empty result. Ignores other effects. */
+/** Responds to a query for other shards' state with an empty result. Ignores other effects. */
 export function noOthers(effect: CoreEffect): CoreInput[] {
   if (effect.kind !== "takeOver") return [];
   return [{ kind: "takenOver", gitRepoUids: effect.gitRepoUids, others: { kind: "read", documents: [] } }];

@@ -9,7 +9,7 @@ import { createReceiverWorld } from "../../../simulator/world/receiver.ts";
 
 export type SendStage = Awaited<ReturnType<typeof startSendStage>>;
 
-/** What `send` talks to: a simulated cluster with the namespace fleet-default, and a receiver of webhooks. */
+/** The environment for `send`: a simulated cluster with the namespace fleet-default, and a webhook receiver. */
 export async function startSendStage() {
   const folder = await mkdtemp(join(tmpdir(), "signalman-send-"));
   const objects = new KubernetesObjects({ nowMs: 0 });

@@ -28,7 +28,7 @@ export class ShardedCluster {
   readonly #shown = new Map<string, GitRepoRecord>();
   readonly #brought = new Map<string, { readonly shard: string; readonly inputs: readonly CoreInput[] }>();
 
-  /** A process of the shard begins, in place of the one before. */
+  /** Starts a process for the shard, replacing the previous one. */
   start(name: string, setting: Partial<Pick<Shard, "isSilent">> = {}): Shard {
     const shard = Object.assign(new Shard(this, name), setting);
     const before = this.shards.findIndex((it) => it.name === name);
@@ -41,7 +41,7 @@ export class ShardedCluster {
     return shard;
   }
 
-  /** The GitRepo shows a commit; its Job brings its bundles into the shard that it has now. */
+  /** The GitRepo shows a commit, and its Job creates the bundles in the GitRepo's current shard. */
   deploy(commit: string, name = "shop"): void {
     const it = { gitRepo: name, commit: shaOf(commit), repo: `https://git.example.com/acme/${name}.git`, clusters: ["c0"] };
     const record = projectObject({ ...gitRepo(it), metadata: { ...gitRepo(it).metadata, uid: name, generation: 1 } });
@@ -79,11 +79,11 @@ export class ShardedCluster {
 class Shard {
   readonly told: string[] = [];
   readonly notes: string[] = [];
-  /** Receivers do not answer. */
+  /** Receivers do not respond. */
   isSilent = false;
-  /** The cluster does not answer queries for other shards' state. */
+  /** The cluster does not respond to queries for other shards' state. */
   isCutOff = false;
-  /** Receivers refuse all messages. */
+  /** Receivers reject all messages. */
   isTurnedAway = false;
   /** The sent messages by GitRepo: whether an earlier attempt may have arrived. */
   readonly verified = new Map<string, boolean[]>();

@@ -30,9 +30,9 @@ const checkinIntervalMs = 900_000;
 interface Setting {
   /** The events to subscribe to; if absent, the default for webhooks. */
   readonly events?: readonly EventType[];
-  /** More of the Notification's `spec`. */
+  /** Additional fields of the Notification's `spec`. */
   readonly spec?: object;
-  /** How the GitRepo is shown from the beginning. */
+  /** The initial fields of the GitRepo's record. */
   readonly shown?: Partial<GitRepoRecord>;
 }
 
@@ -41,9 +41,9 @@ interface Setting {
  * deployed. Changes reach the core with the next `pass`, in which Fleet polls and the agents check in.
  */
 export class ShopStory {
-  /** How each poll shows the GitRepo. */
+  /** The fields of the GitRepo's record at each poll. */
   shown: Partial<GitRepoRecord>;
-  /** Clusters whose agents are away: they write nothing, and do not check in. */
+  /** Clusters whose agents are offline: they write nothing, and do not check in. */
   readonly silent = new Set<ClusterName>();
   readonly #notified: CoreInput;
   readonly #player: CorePlayer;
@@ -90,7 +90,7 @@ export class ShopStory {
     return this.#player.now;
   }
 
-  /** Lets the host show the commit with this name as the branch's head. */
+  /** Makes the host report the commit with this name as the branch's head. */
   showHead(name: string): void {
     this.#player.head = this.commit(name);
   }
@@ -106,14 +106,14 @@ export class ShopStory {
     return sha;
   }
 
-  /** Fleet sees a commit; where its Job completes, it is applied on all clusters. */
+  /** Fleet sees a commit. If its Job completes, the commit is applied on all clusters. */
   push(name: string, outcome: JobRecord["outcome"] = "complete"): void {
     this.#commit = this.commit(name);
     this.job(outcome);
     if (outcome === "complete") this.apply();
   }
 
-  /** The commit's Job, or another (`count`) that takes its place. Fleet deletes one that completed. */
+  /** The commit's Job, or another one (`count`) that replaces it. Fleet deletes a completed Job. */
   job(outcome: JobRecord["outcome"], count = 1): void {
     const uidOf = (it: number) => `${this.#commit}-${it}`;
     const completedMs = outcome === "complete" ? this.#player.now : 0;
@@ -164,7 +164,7 @@ export class ShopStory {
     this.#player.restart(this.#notified, ...[...this.#objects.values()].flat());
   }
 
-  /** The agents that are not silent check in now. */
+  /** The agents that are online check in now. */
   checkIn(): void {
     this.#checkedInMs = this.#player.now;
     for (const it of clusters) if (!this.silent.has(it)) this.#put(cluster(it), it, { lastSeenMs: this.#player.now });

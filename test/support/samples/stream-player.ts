@@ -12,7 +12,7 @@ import type { DestinationConfig, Rule } from "../../../src/core/notification/rul
 import type { Rollout } from "../../../src/core/verdict/rollout.ts";
 import { sampleRule } from "./rollout.ts";
 
-/** Knowledge of a history in which every commit descends from the one before. */
+/** A commit graph in which every commit descends from the previous one. */
 export const ahead: CommitGraph = { relation: () => "ahead", ...withoutLandings };
 
 /** Drives one stream. Saves succeed at once (or fail, after `store(false)`), and the test handles the sends. */
@@ -62,7 +62,7 @@ export function streamPlayer(type: DestinationConfig["type"], graph: CommitGraph
       for (const stream of state.streams.values()) orphanStream(state, { stream, reason }, now);
       return feed(null);
     },
-    /** The GitRepo is deleted; `left`: the rule as the Notification has it then. */
+    /** Deletes the GitRepo. `left` is the Notification's rule at that time. */
     lose: (left: Rule) => {
       now += 60_000;
       for (const stream of state.streams.values()) {

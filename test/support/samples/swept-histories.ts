@@ -3,7 +3,7 @@ import { toHistoryName, toReaderHistory } from "../../../src/core/history/stored
 import type { RolloutHistory } from "../../../src/core/history/rollout-history.ts";
 import type { VirtualStage } from "../../stories/pull-requests/virtual-stage.ts";
 
-/** The histories as readers see them, once Signalman has marked those that it no longer keeps. */
+/** The histories as readers see them, after Signalman has marked those that it no longer maintains. */
 export function sweptHistories({ state, histories }: VirtualStage, now: number): readonly RolloutHistory[] {
   const kept = listKeptHistories(state);
   const last = { writer: "", sequence: 0, createdMs: 0 };

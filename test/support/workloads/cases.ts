@@ -1,16 +1,19 @@
 import { stringify } from "yaml";
 import { version } from "../../../src/telemetry/version.ts";
 
-/** A workload named `web`, and what its author is to read. test/node/workloads.test.ts runs each, and records its objects. */
+/**
+ * A workload named `web`, and the cause that its author should see. test/node/workloads.test.ts runs each, and records its
+ * objects.
+ */
 export interface Case {
   readonly kind?: "StatefulSet" | "DaemonSet";
   readonly pod: object;
-  /** The revision before. Its Pod keeps its fault, and is still there. */
+  /** The previous revision. Its Pod still exists, and still has its failure. */
   readonly formerPod?: object;
   readonly cause: RegExp;
 }
 
-/** Stands in an environment, a command and a termination message. It must never be shown. */
+/** Appears in an environment variable, a command and a termination message. It must never be shown. */
 export const marker = "hunter2-marker";
 /** Only the node's own network has this address. */
 export const registry = { host: "127.0.0.1", port: 5000 };
@@ -75,7 +78,7 @@ export const allCases: readonly (readonly [string, Case])[] = Object.entries(cas
 
 export function manifestOf(pod: object, kind = "Deployment"): string {
   const template = { metadata: { labels: { app: "web" } }, spec: { terminationGracePeriodSeconds: 0, ...pod } };
-  // A Pod that is ready for a moment before it crashes must not end the old revision.
+  // A Pod that is briefly ready before it crashes must not replace the old revision.
   const spec = { minReadySeconds: 5, selector: { matchLabels: { app: "web" } }, template };
   return stringify({ apiVersion: "apps/v1", kind, metadata: { name: "web" }, spec }, { aliasDuplicateObjects: false });
 }

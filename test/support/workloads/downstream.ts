@@ -38,9 +38,9 @@ export class Downstream {
   /** The cluster of each request. */
   readonly requested: string[] = [];
   refusing: readonly string[] = [];
-  /** No read ends then, not even with a timeout. */
+  /** If true, no read completes, not even with a timeout. */
   hangs = false;
-  /** Replaces what every cluster has. */
+  /** Replaces the objects of every cluster. */
   objects: readonly DownstreamObject[] | undefined;
 
   constructor({
@@ -68,7 +68,7 @@ export class Downstream {
     this.reader = new WorkloadReader({ management: { get }, getClient, clock });
   }
 
-  /** A virtual clock stands still during an effect. So a read that hangs is one that the core never hears of again. */
+  /** A virtual clock is paused during an effect, so a hanging read is simulated by never returning its result to the core. */
   around(actor: Actor): Actor {
     const perform = actor.perform.bind(actor);
     actor.perform = (effect, state) =>

@@ -21,7 +21,7 @@ export function podWith({ app, container, spec, status }: Parts): object {
 
 export const waitingFor = (reason: string, message?: string) => ({ state: { waiting: { reason, message } } });
 
-/** `kind | text`, without the cluster and the hint. It is the cause of a Job, because a Job's failed Pods count too. */
+/** `kind | text`, without the cluster and the hint. It uses a Job as the workload, because a Job's failed Pods count too. */
 export function causeOfPods(pods: readonly object[], hasSecretValues = false): string | undefined {
   const cause = findPodCause({ kind: "Job", namespace: "shop", name: "web" }, pods, { cluster: "berlin", hasSecretValues });
   return cause && `${cause.kind} | ${cause.text.replace(/ \(seen on berlin\)[^]*/, "")}`;

@@ -12,7 +12,7 @@ import { LastChangeLink, AgeAndReadiness } from "./stage.tsx";
 import { countNoun, Since, Time } from "./texts.tsx";
 import { BlockNotes } from "./blocks.tsx";
 
-/** The apps of a page, one line each. Those in trouble come before all others, whichever table they belong to. */
+/** The apps of a page, one line each. Unhealthy apps come before all others, whichever table they belong to. */
 export function AppLines({ view: { apps, caveats, blocks } }: { view: BoardView }) {
   const tables = groupIntoTables(apps);
   const filterTables = (predicate: (app: ListedApp) => boolean) =>
@@ -21,7 +21,8 @@ export function AppLines({ view: { apps, caveats, blocks } }: { view: BoardView 
   const rankOf = (table: StageTable<ListedApp>) => apps.findIndex((it) => it === table.apps[0]);
   const unhealthyTables = filterTables(isUnhealthy).sort((one, other) => rankOf(one) - rankOf(other));
   const isHealthy = (app: ListedApp) => !isUnhealthy(app) && !app.isFolded;
-  // One table has its news at the top. Among several, the news of the second would be below all of the first.
+  // A single table already has its recent changes at the top. With several, those of the second table would be below all apps of
+  // the first.
   const isRecent = (app: ListedApp) =>
     tables.length > 1 && (app.hasChangedToday ?? app.stages.some((it) => it.state === "deploying"));
   const foldedCount = apps.filter((it) => it.isFolded).length;
@@ -73,7 +74,7 @@ function AppTable({ table: { columns, apps } }: { table: StageTable<ListedApp> }
   );
 }
 
-/** What tells an app from others of its name; "" if there are none. */
+/** The text that distinguishes an app from others with the same name; "" if there are none. */
 function getQualifier({ name, origin }: ListedApp): string {
   return origin ?? (getHelmOpName(name) === null ? "" : "HelmOp");
 }
@@ -118,10 +119,10 @@ function AppLine({ app, columns, qualifier }: { app: ListedApp; columns: readonl
   );
 }
 
-/** It is empty if there is nothing to tell, so that the apps which have changed stand out. */
+/** Empty if there is no change to show, so that the apps that have changed stand out. */
 function ChangeCell({ stages, unhealthyStage }: { stages: readonly StageView[]; unhealthyStage: StageView | undefined }) {
   const [newest] = stages.filter((it) => !it.isAsFirstSeen).sort((one, other) => other.current.sinceMs - one.current.sinceMs);
-  // Beside a cause, the change of another stage would get the blame.
+  // Next to a cause, another stage's change would look like the culprit.
   const stage = unhealthyStage ?? newest;
   if (stage === undefined) return <div class="change" />;
   const { title, lastChange, sinceMs } = stage.current;
@@ -151,7 +152,10 @@ function describeStageCause({ state, current, problem, remark = "" }: StageView,
   return text || (state === "unready" ? "Deployed, but Fleet reports that not all clusters are ready" : "");
 }
 
-/** `start` is where the first of its cells begins, as a share of all cells. Below another cell it would be taken for that one's. */
+/**
+ * `start` is the position of its first cell, as a fraction of all cells. Below another cell, the cause would seem to belong to
+ * that cell.
+ */
 function Cause({ stages, start }: { stages: StageGroup; start: number }) {
   const [stage] = stages;
   const { app, bundle, target, current, troubledCommit = current.commit } = stage;

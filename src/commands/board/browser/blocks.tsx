@@ -1,7 +1,7 @@
 import type { BlockedGitRepo } from "../../../core/history/queries/blocks.ts";
 import { ExternalLink, Since } from "./texts.tsx";
 
-/** The GitRepos to which Fleet cannot apply commits. They stand above the apps, which may all run well. */
+/** The GitRepos to which Fleet cannot apply commits. They are shown above the apps, which may all be healthy. */
 export function BlockNotes({ blocks = [] }: { blocks: readonly BlockedGitRepo[] | undefined }) {
   return (
     <>

@@ -3,7 +3,7 @@ import { AppLines } from "./app-lines.tsx";
 import { type FrontPageProps, PageHeadline } from "./headline.tsx";
 import { replaceAddress } from "./navigation.ts";
 
-/** `address` is what the reader has typed, and `loadedAddress` what the view is about. They differ until the next answer. */
+/** `address` is what the user has typed, and `loadedAddress` is the address of the view. They differ until the next response. */
 export function FrontPage({ view, address, loadedAddress, isCurrent }: FrontPageProps & { loadedAddress: BoardAddress }) {
   const { page, pages, clusters, namespaces } = view;
   const { cluster, namespace } = address;
@@ -51,7 +51,7 @@ function Menu({ by, choices, address }: { by: "cluster" | "namespace"; choices: 
 
 function Filter({ address }: { address: BoardAddress }) {
   const { find = "" } = address;
-  // The address has no spaces at its ends, so the field is set only if it says something else.
+  // The address is trimmed, so the input is overwritten only if its trimmed value differs.
   const syncInput = (input: HTMLInputElement | null) => {
     if (input !== null && input.value.trim() !== find) input.value = find;
   };

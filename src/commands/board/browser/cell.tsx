@@ -7,7 +7,7 @@ import type { StageView } from "../views.ts";
 import { StateBadge, getStateTone, getStateLabel } from "./state-badge.tsx";
 import { formatBehind, formatPendingState } from "./stage.tsx";
 
-/** Equal for stages that one cell can stand for. */
+/** Stages with the same key can share one cell. */
 export function getCellKey({ state, current, pending, unseenSinceMs, problem, remark, gate }: StageView): string {
   return JSON.stringify([
     state,
@@ -20,7 +20,7 @@ export function getCellKey({ state, current, pending, unseenSinceMs, problem, re
   ]);
 }
 
-/** A stage within its app's line, or several that look alike. The app's view has all that the tooltip says. */
+/** A stage in its app's line, or several stages that look the same. Everything in the tooltip is also on the app's page. */
 export function StageCell({ stages }: { stages: readonly StageView[] }) {
   const [stage] = stages;
   if (stage === undefined)

@@ -7,7 +7,7 @@ import { Section, Sha } from "./texts.tsx";
 import { usePolling } from "./use-polling.ts";
 import { omitRepeatedNotes, groupWaitingClusters } from "../waiting-clusters.ts";
 
-/** Every cluster of the stage. It is asked for separately, because it needs other rights and more time than the history. */
+/** Every cluster of the stage. It is fetched separately, because it needs other permissions and more time than the history. */
 export function ClusterStatus({ view, commit }: { view: RolloutView; commit: string }) {
   const { app, target, bundle } = view.stage;
   const { data, failure } = usePolling<ClustersResponse>(`clusters.json${toQueryString({ app, target })}`);

@@ -10,7 +10,7 @@ export interface FrontPageProps {
   readonly isCurrent: boolean;
 }
 
-/** The page's first line says whether anything is wrong. It counts all pages, and the folded bundles too. */
+/** The page's first line shows whether anything is wrong. It counts all pages, including the folded bundles. */
 export function PageHeadline({ view, address, isCurrent }: FrontPageProps) {
   const { counts, unlistedCount } = view;
   const [state, text] = summarizeApps(view, address.find === undefined ? "app" : "matching app");
@@ -49,7 +49,7 @@ function summarizeApps({ counts, caveats = [], blocks = [] }: BoardView, noun: s
   if (worst === undefined) return ["unknown", "No matching apps"];
   const { state, count } = worst;
   if (blocks.length > 0) {
-    // The apps that are not up to date only wait behind the block.
+    // Apps that are behind are only waiting for the block to end, so they are not counted.
     const unhealthyCount = countOf((it) => needsAttention(it) && it !== "behind");
     const others =
       unhealthyCount === 0 ? "" : ` and ${countNoun(unhealthyCount, noun)} ${unhealthyCount === 1 ? "needs" : "need"} attention`;

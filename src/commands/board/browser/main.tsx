@@ -18,7 +18,7 @@ function Page() {
   const { data, url } = polled;
   const { problem, currentAtMs, silent, doubt, isUnseen, isCurrent } = checkFreshness(polled);
   const main = useRef<HTMLElement>(null);
-  // The former view stays until the next has come, so titles and the focus follow the answer and not the address.
+  // The previous view stays until the next one is loaded, so the title and the focus follow the response and not the address.
   const loadedQuery = new URLSearchParams(url.split("?")[1]);
   const [app, commit] = [loadedQuery.get("app") ?? "", loadedQuery.get("commit") ?? ""];
   const viewKey = [
@@ -78,7 +78,10 @@ function Page() {
   );
 }
 
-/** Whether the answer is up to date. It is not if the request has a problem, or if a writer of the histories is silent. */
+/**
+ * The response is out of date if the request has a problem, or if a process that writes the histories has stopped renewing its
+ * Lease.
+ */
 function checkFreshness({ data, receivedMs, failure }: PollState<ViewResponse>) {
   const problem = failure || (data?.problem ?? "");
   const currentAtMs = data?.lastHeardMs ?? receivedMs;

@@ -7,7 +7,7 @@ import { StateBadge, getStateTone, getStateLabel } from "./state-badge.tsx";
 import { countNoun, formatFullVersion, ExternalLink, Sha, Since, Time, VersionList } from "./texts.tsx";
 import { isShownInSummary } from "../shown-in-summary.ts";
 
-/** The stages of an app side by side, in the order in which a change passes them. */
+/** The stages of an app side by side, in promotion order. */
 export function StageCards({ stages, lead }: { stages: readonly StageView[]; lead: PageSummary }) {
   return (
     <ol class="stages">
@@ -18,7 +18,7 @@ export function StageCards({ stages, lead }: { stages: readonly StageView[]; lea
   );
 }
 
-/** The cause of a stage is in the lead. */
+/** The stage's cause is shown in the page's summary. */
 function StageCard({ stage, lead }: { stage: StageView; lead: PageSummary }) {
   const { name, state, problem, unseenSinceMs, current, pending, gate, lacks, remark } = stage;
   const { commit } = current;
@@ -51,7 +51,7 @@ export function AgeAndReadiness({ stage: { state, current, present } }: { stage:
   );
 }
 
-/** The state, as that of the change which has not reached every cluster: "2.5.0 failed". */
+/** The state of the change that has not reached every cluster: "2.5.0 failed". */
 export function formatPendingState({ state, pending: { deployed, version } = {} }: StageView): string {
   if (version !== undefined)
     return `${formatHistoryAppVersion(version)}${version.isSetInValues ? "*" : ""} ${getStateLabel(state).toLowerCase()}`;
@@ -75,7 +75,7 @@ export function LastChangeLink({ stage: { app, bundle, target, current, troubled
   const { title, lastChange, versions = [] } = current;
   const commit = troubledCommit ?? current.commit;
   const href = toHref({ app, bundle, target, commit });
-  // A HelmOp has no change but its version, which the cell shows already.
+  // The only change of a HelmOp is its version, which the cell already shows.
   if (versions.some((it) => it.version === commit))
     return (
       <p class="soft">
@@ -100,7 +100,7 @@ export function LastChangeLink({ stage: { app, bundle, target, current, troubled
   );
 }
 
-/** Only Signalman opens a gate. A time that has gone by in the browser does not. */
+/** Only Signalman opens a gate, so the gate is not shown as open just because the browser's clock has passed its time. */
 function Gate({ gate, commit }: { gate: NonNullable<StageView["gate"]>; commit: string }) {
   const { state, opensAtMs, healthyForMs } = gate;
   const subject =

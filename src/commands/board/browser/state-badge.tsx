@@ -1,7 +1,7 @@
 import { stageStateNames } from "../../../core/history/queries/state-names.ts";
 import { capitalize } from "../../../core/text/letter-case.ts";
 
-/** Paths in a square of 16. Each is drawn on a shape of its tone, so that no state is told by colour alone. */
+/** SVG paths in a 16 by 16 box. Each is drawn on a shape, so that no state is distinguished by colour alone. */
 const glyphs = {
   check: "M4.8 8.2l2.2 2.2 4.2-4.6",
   lowCheck: "M5.4 10.2l1.8 1.8 3-3.8",
@@ -72,7 +72,7 @@ export function Glyph({ state }: { state: BadgeState }) {
   );
 }
 
-/** A state as a symbol and a word. */
+/** A state as a symbol and a label. */
 export function StateBadge({ state, text = getStateLabel(state) }: { state: BadgeState; text?: string }) {
   return (
     <span class={`mark ${getStateTone(state)}`}>

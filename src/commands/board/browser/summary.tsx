@@ -5,7 +5,7 @@ import { countNoun, Since } from "./texts.tsx";
 import { formatValuesNote } from "../../../core/fleet/values-note.ts";
 import { formatNameList } from "../../../core/message/sentences/names.ts";
 
-/** The first thing on a page that a status or an alert links to: which apps, and why. */
+/** The top of a page that a status or an alert links to: the affected apps, and the causes. */
 export function SummaryCards({ lead: { groups, moreCount } }: { lead: PageSummary }) {
   if (groups.length === 0) return null;
   return (

@@ -16,7 +16,7 @@ const fullTimeFormat = new Intl.DateTimeFormat(undefined, { dateStyle: "medium",
 export const formatLocalTime = (ms: number) => shortTimeFormat.format(ms);
 export const countNoun = (count: number, noun: string) => `${count} ${noun}${count === 1 ? "" : "s"}`;
 
-/** A time in the reader's zone. */
+/** A time in the user's time zone. */
 export function Time({ ms, children }: { ms: number; children?: ComponentChildren }) {
   return (
     <time dateTime={new Date(ms).toISOString()} title={fullTimeFormat.format(ms)}>
@@ -34,7 +34,7 @@ export function Sha({ commit }: { commit: string }) {
   return <code class="sha">{shortenSha(commit)}</code>;
 }
 
-/** What stands before a version. A tag whose image is not known still says what it is. */
+/** The text before a version. The tag of an unknown image gets the prefix "tag ". */
 export function getVersionPrefix({ kind, name, version }: Version): string {
   return formatVersion({ kind, name, version }).slice(0, -version.length) || (kind === "image" ? "tag " : "");
 }
@@ -59,7 +59,7 @@ export function VersionList({ versions = [], listedMax = 4 }: Pick<CommitDescrip
   );
 }
 
-/** A link to the git host. The address is untrusted, so anything but a web address gives plain text. */
+/** A link to the git host. The URL is untrusted, so anything but HTTP or HTTPS is shown as plain text. */
 export function ExternalLink({ url, children }: { url: string; children: ComponentChildren }) {
   if (!/^https?:\/\/\S+$/i.test(url)) return <span>{children}</span>;
   return (

@@ -21,7 +21,7 @@ const estimateTextWidth = (text: string) => text.length * 7.3 + 7;
 
 type Scale = ScaleTime<number, number>;
 
-/** One lane for each stage. The table of rollouts says the same in words, and is the way for keyboards and screen readers. */
+/** One lane for each stage. The rollout table has the same data as text, for keyboards and screen readers. */
 export function Timeline({ view }: { view: AppView }) {
   const frame = useRef<HTMLDivElement>(null);
   const [width, setWidth] = useState(0);
@@ -106,7 +106,10 @@ interface LaneProps {
   readonly x: Scale;
 }
 
-/** What ran lies below. Times of deploying and of failure cover it, because then not every cluster ran it well. */
+/**
+ * The deployed versions are drawn first. Periods of deploying and of failure cover them, because not every cluster ran the
+ * version successfully then. Rollouts are newest first, so `index + 1` is the earlier one.
+ */
 function Bands({ stage, x, app }: LaneProps & { app: string }) {
   const [firstMs = 0, now = 0] = x.domain().map(Number);
   const { state, sinceMs } = stage.current;
@@ -127,7 +130,7 @@ function Bands({ stage, x, app }: LaneProps & { app: string }) {
   };
   const rollouts = [...stage.rollouts, ...stage.before];
   const deployed = rollouts.filter((it) => it.deployedMs !== undefined);
-  /** A label must end where the next band begins, or it would show from under that. */
+  /** A label must end where the next band begins, or it would stick out from under that band. */
   const findNextBandMs = (ms: number) =>
     Math.min(endMs, ...rollouts.flatMap((it) => [it.startedMs, it.failure?.sinceMs ?? endMs]).filter((it) => it > ms));
   const findRemovalMs = (ms: number) => Math.min(endMs, ...rollouts.flatMap((it) => it.removedMs ?? []).filter((it) => it >= ms));
@@ -155,7 +158,7 @@ function Bands({ stage, x, app }: LaneProps & { app: string }) {
   );
 }
 
-/** The version that a rollout brought or kept, else its commit. The longest wording comes first. */
+/** The version that a rollout deployed or kept, or else its commit. The longest label comes first. */
 function listLabelCandidates(
   rollout: Pick<ListedRollout, "commit" | "versions">,
   { before = {}, stage, app }: { before?: CommitDescription | undefined; stage: AppStage; app: string },
@@ -182,7 +185,7 @@ function CurrentLabel({ stage, x, app }: LaneProps & { app: string }) {
   );
 }
 
-/** Where rollouts crowd, those that went well shrink, and the others lie on top. */
+/** If rollouts are crowded, the successful ones shrink, and the others are drawn on top. */
 function Symbols({ stage, x }: LaneProps) {
   const isSuccessful = (it: ListedRollout) => it.outcome === "deployed";
   const positions = stage.rollouts.map((it) => x(it.startedMs));

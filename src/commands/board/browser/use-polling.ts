@@ -4,16 +4,16 @@ const pollIntervalMs = 2_000;
 const requestTimeoutMs = 12_000;
 
 export interface PollState<Data> {
-  /** The last answer; null before the first. It belongs to an earlier question if `url` is not the one that was passed. */
+  /** The last response; null before the first. It is from an earlier URL if `url` differs from the one that was passed. */
   readonly data: Data | null;
   readonly url: string;
-  /** When that answer came. */
+  /** When that response arrived. */
   readonly receivedMs: number;
-  /** Why the last request brought no answer, with the remedy; "" if it did. */
+  /** Why the last request failed, with the remedy; "" if it succeeded. */
   readonly failure: string;
 }
 
-/** Asks the board's server again and again while the page is visible. Each request redraws, which keeps "3 min ago" true. */
+/** Polls the board's server while the page is visible. Each request causes a render, which keeps "3 min ago" up to date. */
 export function usePolling<Data>(url: string): PollState<Data> {
   const [state, setState] = useState<PollState<Data>>({ data: null, url: "", receivedMs: 0, failure: "" });
   useEffect(() => {
@@ -35,7 +35,7 @@ export function usePolling<Data>(url: string): PollState<Data> {
 
 async function fetchJson(url: string, signal: AbortSignal): Promise<{ data: unknown } | { failure: string }> {
   try {
-    // A proxy whose login has expired redirects to another site, which this page may not ask.
+    // A proxy whose login has expired redirects to another site, which this page may not fetch.
     const response = await fetch(url, {
       signal: AbortSignal.any([signal, AbortSignal.timeout(requestTimeoutMs)]),
       redirect: "manual",
@@ -50,7 +50,7 @@ async function fetchJson(url: string, signal: AbortSignal): Promise<{ data: unkn
   }
 }
 
-/** Resolves after the pause. In a hidden tab it resolves only when the tab is shown again, and then at once. */
+/** Resolves after the poll interval. In a hidden tab, it resolves as soon as the tab is shown again. */
 function waitForNextPoll(signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     const resume = () => {

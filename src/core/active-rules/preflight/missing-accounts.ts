@@ -11,12 +11,17 @@ import { createSampleMessage } from "../../message/sample-message.ts";
 
 /** Why a destination has no account on the git host of a GitRepo. */
 export interface MissingAccount {
-  /** noCredentials: Signalman's own account is meant, and there is none. otherHost: the account is for another server. */
+  /**
+   * noCredentials: the destination uses Signalman's own account, and there is none. otherHost: the account is for another server.
+   */
   readonly kind: "noCredentials" | "otherHost";
   readonly reason: string;
 }
 
-/** The gap of a use; null if it has none. The git host is not asked, so a wrong token or a missing installation is no gap. */
+/**
+ * Returns null if the rule has an account. The git host is not contacted, so a wrong token or a missing installation is not
+ * detected.
+ */
 export function findMissingAccount(
   state: Pick<CoreState, "ownHostUrls" | "isOwnHost">,
   use: PreflightRuleUse,
@@ -25,7 +30,7 @@ export function findMissingAccount(
   return missing === null || isFilteredOut(use) ? null : missing;
 }
 
-/** In a fleet with two hosts, a `when` may keep each destination to its own GitRepos. */
+/** With GitRepos on two hosts, a `when` may restrict each destination to the GitRepos of its host. */
 function isFilteredOut({ rule, gitRepo }: PreflightRuleUse): boolean {
   if (rule.when === null || gitRepo === null) return false;
   const gitRepoData = buildFilterData(createSampleMessage("GitRepoReady", { gitRepo: toMessageGitRepo(gitRepo) })).gitRepo;

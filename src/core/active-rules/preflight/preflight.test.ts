@@ -23,7 +23,7 @@ function started(...inputs: readonly CoreInput[]): LookingAhead {
   return player;
 }
 
-describe("a Secret that a message would lack", () => {
+describe("a missing Secret that a message would need", () => {
   test.each([
     ["beside a GitRepo", bareGitRepo("fleet-default/shop")],
     ["before the first GitRepo", []],
@@ -59,7 +59,7 @@ describe("a Secret that a message would lack", () => {
     expect(player.reads).toHaveLength(11);
   });
 
-  test("keeps its words when a message fails for it, and gives way to another fault", () => {
+  test("keeps its text when a message fails because of it, and is replaced by another failure", () => {
     const hook = "{ url: https://example.com, auth: { bearer: { secretRef: { name: hook, key: token } } } }";
     const failuresWith = (reason: string) => {
       const player = started(
@@ -74,7 +74,7 @@ describe("a Secret that a message would lack", () => {
     expect([failuresWith("Secret fleet-default/hook does not exist."), failuresWith("another fault")]).toEqual([1, 2]);
   });
 
-  test("is still named while the API server fails, and one that works is not blamed", () => {
+  test("is still reported while the API server fails, and a working Secret is not", () => {
     const player = new LookingAhead();
     player.secrets.add("fleet-default/other");
     player.restart(pager, notified("fleet-default/other", pagerSpec("{ name: other, key: key }")));
@@ -86,7 +86,7 @@ describe("a Secret that a message would lack", () => {
     ]);
   });
 
-  test("is never called fine if it could not be read at all", () => {
+  test("is never reported as usable if it could not be read at all", () => {
     const player = new LookingAhead();
     player.isServerDown = true;
     player.restart(pager);
@@ -124,14 +124,14 @@ describe("a Secret that a message would lack", () => {
 describe("a tenant", () => {
   const platform = notified("/pager", pagerSpec("{ namespace: signalman, name: platform, key: key }"));
 
-  test("learns nothing of the platform's Secret that its override inherits", () => {
+  test("sees nothing about the platform's Secret that its override inherits", () => {
     const override = notified("team-a/pager", "destinations: [{ name: pager, when: 'true' }]");
     const player = started(platform, override, ...bareGitRepo("team-a/shop"));
     expect(player.reportOn("team-a/pager")).toMatchObject({ problems: [], failing: null });
     expect(player.reportOn("/pager")?.failing?.message).toContain("signalman/platform");
   });
 
-  test("has the fault of its own Secret, which the shared status does not name", () => {
+  test("sees the problem of its own Secret, which the shared status does not mention", () => {
     const player = new LookingAhead();
     player.policy = createRepositoryPolicy([]);
     player.secrets.add("signalman/platform");
@@ -153,7 +153,7 @@ describe("a git host without credentials", () => {
     expect(countPreflightFailures(player.state).get("NotInstalled")).toBe(1);
   });
 
-  test("is named with its GitRepos, from the moment that the first is made until they are left out", () => {
+  test("is reported with its GitRepos, from the creation of the first until they are excluded", () => {
     const player = started(install, ...bareGitRepo("fleet-default/shop"));
     expect(player.report?.failing).toBeNull();
     player.pass(15_000, ...bareGitRepo("fleet-default/billing", "git@gitlab.example.com:acme/billing.git"));

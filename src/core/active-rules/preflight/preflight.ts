@@ -10,8 +10,8 @@ import { type SecretNeed, getSecretNeed } from "../../state/secret-needs.ts";
 import type { SecretResults, SecretChecks } from "../../state/secret-checks.ts";
 import { type PreflightRuleUse, listRuleUses } from "./rule-uses.ts";
 
-// The preflight finds what would make a message fail, before there is a message. It reads Secrets, and asks no receiver and no git
-// host. It stores nothing: the next holder of the Lease finds the same again.
+// The preflight finds what would make a message fail, before there is a message. It reads Secrets, but contacts no receiver and
+// no git host. It stores nothing: the next holder of the Lease repeats the checks.
 
 /** The codes with which a message would be parked. They are labels of a metric, so they must not change. */
 export const preflightCodes = ["SecretMissing", "NotInstalled"] as const;
@@ -21,11 +21,11 @@ interface PreflightFailure {
   readonly code: (typeof preflightCodes)[number] | "Retrying";
   readonly reason: string;
   readonly destination: string;
-  /** NAMESPACE/NAME. Absent if every GitRepo fails alike. */
+  /** NAMESPACE/NAME. Absent if every GitRepo fails in the same way. */
   readonly gitRepo?: string;
 }
 
-/** Finds the faults of all Notifications, and schedules a check of each Secret that is new. Costs O(the rules of all GitRepos). */
+/** Predicts the failures of all Notifications, and schedules a check of each new Secret. Costs O(the rules of all GitRepos). */
 export function runPreflight(state: CoreState, preflight: Preflight): void {
   const uses = listRuleUses(state).map((use) => ({ use, need: getSecretNeed(use.rule) }));
   preflight.secrets.setNeeds(uses.flatMap((it) => it.need ?? []));
@@ -74,7 +74,7 @@ function describeLocation(failures: readonly PreflightFailure[]): string {
   return gitRepos === "" ? destinations : `GitRepo ${gitRepos}, ${destinations}`;
 }
 
-/** Takes the answers of a check. The messages that wait for a repaired Secret are tried at once. */
+/** Applies the results of a check. The messages that wait for a repaired Secret are retried immediately. */
 export function applySecretResults(state: CoreState, results: SecretResults, now: number): void {
   const changes = state.preflight?.secrets.applyResults(results, now) ?? [];
   const isRepaired = ({ head, rule }: StreamState) =>

@@ -9,7 +9,7 @@ import type { CoreState } from "../../state/core-state.ts";
 import { getNotificationKey } from "../../state/notification-set.ts";
 import { clusterEvents } from "../../notification/schema/destination-events.ts";
 
-/** A rule that may have a message to send one day. */
+/** A rule that may send a message in the future, with the GitRepo that it applies to. */
 export interface PreflightRuleUse {
   readonly rule: Rule;
   /** null for the events of clusters, and for a Notification that selects no GitRepo yet. */

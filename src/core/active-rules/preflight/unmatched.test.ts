@@ -92,7 +92,7 @@ test("a GitRepo of another shard counts as selected", () => {
   expect(warningsOf("fleet-default/chat", `${hook}\ngitRepos: { names: [shop] }`, elsewhere)).toEqual([]);
 });
 
-test("the warning ends when the cluster comes, though it has no app yet", () => {
+test("the warning is cleared when the cluster is added, though it has no app yet", () => {
   const player = new LookingAhead();
   player.restart(notified("fleet-default/chat", `${hook}\n${targets("{ clusterName: oslo }")}`), ...fleet);
   player.pass(60_000);

@@ -14,10 +14,13 @@ import type { CoreState } from "../../state/core-state.ts";
 import { findClosestMatch } from "../../text/suggest.ts";
 import { indexByNotification } from "../problem-owners.ts";
 
-// These warnings name only what their reader may see. That is the Notification's own namespace. The status of a
-// ClusterNotification may have readers in many tenants, so it names only what is in the platform's namespaces.
+// These warnings mention only objects that their reader may see, which are those in the Notification's own namespace. The status
+// of a ClusterNotification may have readers in many tenants, so it mentions only objects in the platform's namespaces.
 
-/** Returns a function that finds the selector and the targets of a Notification that match nothing. It is for one report. */
+/**
+ * Returns a function that finds the selector and the targets of a Notification that match nothing. Use it for only one round of
+ * status updates.
+ */
 export function createUnmatchedFinder(state: CoreState): (own: Notification) => readonly Problem[] {
   const gitRepos = [...state.inventory.gitRepos(), ...state.gitReposElsewhere.all()];
   const byNamespace = Map.groupBy(gitRepos, (it) => it.namespace);
@@ -29,7 +32,7 @@ export function createUnmatchedFinder(state: CoreState): (own: Notification) => 
   return (own) => {
     if (own.spec.suspend === true) return [];
     const visible = own.identity.kind === "Notification" ? (byNamespace.get(own.identity.namespace) ?? []) : gitRepos;
-    // Before the first GitRepo, a Notification for all GitRepos has no mistake.
+    // A Notification for all GitRepos is not a mistake if no GitRepo exists yet.
     const isEarly = gitRepos.length === 0 && selectsAllGitRepos(own);
     const selected = selectedBy(own.identity);
     const targetWarnings = findEmptyTargets(state, { own, selected });
@@ -112,7 +115,10 @@ function listDeployedClusters({ inventory }: CoreState, gitRepos: readonly GitRe
   return [...new Set(views.flatMap((view) => [...view.bundleDeployments.values()].flatMap((it) => view.getCluster(it) ?? [])))];
 }
 
-/** What the clusters have in place of what the target asks for; "" or sentences with a space after them. */
+/**
+ * Describes the clusters' actual names and labels, for comparison with the target's. Returns "", or sentences with a trailing
+ * space.
+ */
 function formatTargetHint(
   { clusterName, clusterGroup, clusterSelector }: ClusterMatch,
   clusters: readonly ClusterRecord[],

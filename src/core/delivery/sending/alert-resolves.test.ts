@@ -18,13 +18,13 @@ function notification(targets: readonly object[] | undefined): CoreInput {
   return { kind: "notification", change: { kind: "put", object } };
 }
 
-test("the last resolve is not left to a cluster whose return is in flight to a chat", () => {
+test("the last resolve is not delegated to a cluster whose recovery is in flight to a chat", () => {
   const player = new CorePlayer(notification(undefined));
   player.rest(checkIn("c1", player.now), checkIn("c2", player.now));
   player.pass(3_600_000);
   const toChat = { name: "hook", webhook: { preset: "slack", url: chat } };
   player.rest(notification([{ name: "one", match: { clusterName: "c1" }, destinations: [toChat] }]));
-  // The chat's response is held back until c2 has returned.
+  // The chat's response is delayed until c2 is back online.
   let inputs = [checkIn("c1", player.now)];
   for (const endMs = player.now + 120_000; player.sent.length < 2 && player.now < endMs; player.now += 1_000)
     inputs = player.turn(...inputs);

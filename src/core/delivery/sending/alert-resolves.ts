@@ -14,21 +14,24 @@ import { type StreamState, getStreamGitRepoName, isStreamMuted, toStreamKey } fr
 import { isAppStream } from "../stream/reported-apps.ts";
 import { type HeadMessage, type SendAction, getJoinMode } from "./joining.ts";
 
-// Decides which stream resolves an alert, for apps and clusters alike. A stream **holds** an alert while it has the alert open,
-// or has a message with its key. Each holder but the last leaves the resolve to another one, its **heir**.
+// Decides which stream resolves an alert, for both apps and clusters. A stream **holds** an alert while it has the alert open, or
+// has a queued message with its key. Every holder except the last delegates the resolve to another holder, its successor.
 
 type PendingResolve = Pick<HeadMessage, "stream" | "message">;
 
 /** How long the resolve of an app that may have moved waits for another stream to take over its alert. */
 const takeOverMs = 60_000;
 
-/** What becomes of a stored message that opens or ends an alert. An heir must have stored its share, or a crash loses the resolve. */
+/**
+ * Decides what to do with a stored message that opens or resolves an alert. A successor must have stored its reference to the
+ * alert first, or a crash loses the resolve.
+ */
 export function decideAlertAction(state: DeliveryState, pending: HeadMessage, now: number): SendAction {
   const { stream, message } = pending;
   const isResolve = message.appUpdate === undefined ? message.endsFailure === true : message.rollout.failure === null;
   if (!isResolve) return isWaitingForResolveCopy(state, pending) ? "wait" : "send";
   const cause = getMessageCause(message);
-  // A chat gets a message about each cluster and each app, but about a repository only one.
+  // A chat gets one message for each cluster and each app, but only one for a whole repository.
   const isOnlyLastSent =
     getJoinMode(pending) !== "message" || (message.sharedUpdate !== undefined && message.cluster === undefined);
   if (cause === undefined || !isOnlyLastSent || isCleanupStream(stream.identity)) return "send";
@@ -39,7 +42,10 @@ export function decideAlertAction(state: DeliveryState, pending: HeadMessage, no
   return findHolder(state, pending, (it) => maySend(it) || state.toEvaluate.has(it.gitRepoUid)) === undefined ? "send" : "wait";
 }
 
-/** Another holder of the alert that will send its own end later. One whose end is in flight has already served its receivers. */
+/**
+ * Finds another holder of the alert that will send its own resolve later. A holder whose resolve is in flight does not qualify,
+ * because it has already notified its receivers.
+ */
 export function findAlertSuccessor(
   state: DeliveryState,
   pending: PendingResolve,
@@ -52,7 +58,10 @@ export function findAlertSuccessor(
   );
 }
 
-/** The heir may never have paged the receivers that this stream has. Call this before the end leaves the queue. */
+/**
+ * Passes this stream's alerted receivers to the successor, which may never have paged them. Call this before the resolve is
+ * removed from the queue.
+ */
 export function handOverReceivers(state: DeliveryState, { stream, message }: PendingResolve, now: number): void {
   if (!isResolveMessage(message) || hasOpenAlert(stream, getMessageCause(message))) return;
   const successor = findAlertSuccessor(state, { stream, message }, isStored);
@@ -82,7 +91,7 @@ export function listStreamsAtPager(
   const isOfRule = ({ key, identity }: StreamState) =>
     (key === ownKey || key.startsWith(`${ownKey}:`)) && !isCleanupStream(identity);
   const others = listStreamsByName(state, getStreamGitRepoName(stream)).filter((it) => !isOfRule(it) && maySend(it));
-  // A stream may have another receiver by now, or no rule yet after a restart.
+  // A stream's receiver may have changed since it paged, or the stream may have no rule yet after a restart.
   const hasPagedThere = ({ alerted = [] }: StreamState) =>
     alerted.some((it) => JSON.stringify(it.pager) === JSON.stringify(rule.pager));
   return others.filter((it) => (it.rule !== null && isSameReceiver(it.rule.config, rule.config)) || hasPagedThere(it));
@@ -90,7 +99,7 @@ export function listStreamsAtPager(
 
 function findHolder(state: DeliveryState, { stream, message }: PendingResolve, matches: (holder: StreamState) => boolean) {
   const cause = getMessageCause(message);
-  // In a chat, the messages of one cause have different keys, and none ends another.
+  // In a chat, messages with the same cause have different keys, and none of them resolves another.
   const isOfAlert = (it: Message) => getMessageCause(it) === cause && getMessageAlertKey(it) === getMessageAlertKey(message);
   const holds = (it: StreamState) => mayResolveAlert(it) && (hasOpenAlert(it, cause) || it.queue.some(isOfAlert));
   return state.siblings.find(siblingNames.holding(cause ?? ""), (it) => it !== stream && holds(it) && matches(it));
@@ -108,12 +117,15 @@ function isStored({ stored, sequence }: StreamState): boolean {
   return stored.sequence >= sequence;
 }
 
-/** What a destination no longer reports must not keep the alert of the others open. */
+/** A muted or suspended stream must not keep the alert of the other streams open. */
 function maySend(stream: StreamState): boolean {
   return !isStreamMuted(stream) && stream.rule?.suspended !== true;
 }
 
-/** An app's stream ends its alert even when its GitRepo is deleted. Other streams then only send what they have queued. */
+/**
+ * An app's stream resolves its alert even when its GitRepo is deleted. Other streams then send only what they have already
+ * queued.
+ */
 function mayResolveAlert({ identity, orphanedFor, queue }: StreamState): boolean {
   return isAppStream(identity) || (!isCleanupStream(identity) && (orphanedFor !== "removed" || queue.length > 0));
 }
@@ -124,7 +136,10 @@ function mayBeTakenOver(state: DeliveryState, pending: HeadMessage): boolean {
   return pending.rule.targets.targets.length > 1 || listStreamsAtPager(state, pending).some((it) => it.orphanedFor === "");
 }
 
-/** An app's own alerts all have one key. So a new one pages only after a copy of the last resolve has arrived. */
+/**
+ * All of an app's own alerts have the same key. A new alert must therefore wait until a cleanup stream has delivered its copy of
+ * the last resolve.
+ */
 function isWaitingForResolveCopy(state: DeliveryState, pending: HeadMessage): boolean {
   const { stream, message } = pending;
   if (message.appUpdate === undefined || isCleanupStream(stream.identity)) return false;

@@ -16,7 +16,7 @@ import { type DeliveryInput, getDeliveryDueMs } from "../step.ts";
 
 const startMs = 1_000_000;
 
-/** Takes an input, and answers every save at once. */
+/** Applies an input, and completes every save at once. */
 function feed(state: DeliveryState, input: DeliveryInput | null, now: number): DeliveryEffect[] {
   const effects = step(state, input, now);
   const saves = effects.filter((it) => it.kind === "save");
@@ -66,7 +66,7 @@ test("at a busy endpoint, outcomes are sent before pending states, then the long
   expect(left).toEqual(["outcome", "first", "second"]);
 });
 
-/** Streams about GitRepos whose rollout has failed, and the outcome of each try (null: no answer). */
+/** Streams about GitRepos whose rollout has failed, and the outcome of each try (null: no response). */
 class Receivers {
   readonly #state = newDeliveryState("");
   readonly #outcomeOf: (gitRepo: string) => SendOutcome | null;
@@ -113,7 +113,7 @@ const many = Array.from({ length: 200 }, (_, index) => `dead${index}`);
 const hourMs = 3_600_000;
 const refused: SendOutcome = { kind: "retry", reason: "503", notBeforeMs: 0, endpointUntilMs: 0 };
 
-describe("one slow receiver holds up only its own streams", () => {
+describe("one slow receiver blocks only its own streams", () => {
   test.each<readonly [string, (now: number) => SendOutcome | null]>([
     ["that answers 503", () => refused],
     ["that asks for a pause", (now) => ({ ...refused, notBeforeMs: now + hourMs / 2, endpointUntilMs: now + hourMs / 2 })],

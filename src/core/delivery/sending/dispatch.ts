@@ -25,9 +25,9 @@ import { decideAlertAction } from "./alert-resolves.ts";
 import { delegateToSibling } from "./send-result.ts";
 
 /**
- * Advances the first message of every due stream (see `HeadPhase`). Returns the due sends by `getSendRank`, as many as each
- * endpoint can take. An endpoint that keeps failing gets one request at a time. The stream and repository with the fewest
- * failures go first then, because the fault may be in one message or one repository.
+ * Advances the first message of every due stream (see `HeadPhase`). Returns the due sends in the order of `getSendRank`, as many
+ * as each endpoint can take. An endpoint that keeps failing gets one request at a time. In that case the stream and repository
+ * with the fewest failures go first, because the error may be specific to one message or one repository.
  */
 export function dispatchMessages(state: DeliveryState, now: number): DeliveryEffect[] {
   const { endpoints } = state;
@@ -49,7 +49,8 @@ export function dispatchMessages(state: DeliveryState, now: number): DeliveryEff
       continue;
     }
     const { phase } = stream.head;
-    // A stream that waits for a write is added again after it. A side lane keeps its streams, to count them in every pass.
+    // A stream that waits for a write is added again after the write. A side lane keeps its streams, because every dispatch
+    // counts them.
     if (phase === "storing" && address.isSideLane !== true) state.active.delete(stream);
     else state.active.sleep(stream, getPauseEndMs(stream), phase === "stored" ? address : undefined);
     const [message] = stream.queue;
@@ -59,18 +60,22 @@ export function dispatchMessages(state: DeliveryState, now: number): DeliveryEff
     due.push({ stream, rule, message, address, failures: failures === null ? 0 : failures + stream.head.failures });
   }
   due.sort((a, b) => a.failures - b.failures || getSendRank(a) - getSendRank(b) || a.stream.triedSinceMs - b.stream.triedSinceMs);
-  // An earlier request of this pass may have taken the message along.
+  // An earlier request of this dispatch may already include the message, as part of a joined message.
   const maySend = (it: DueMessage) => !state.inFlight.has(it.stream.key) && endpoints.getAvailableMs(it.address) <= now;
   const sends = due.flatMap((it) => (maySend(it) ? createSend(state, it, now) : []));
-  // Further news of these apps may have waited for their ends. This comes last, because it stops all streams of their GitRepos.
+  // Further updates of these apps may have waited for the delegated resolves. This comes last, because a pending evaluation
+  // blocks all streams of the GitRepo.
   for (const { gitRepoUid } of delegated) if (gitRepoUid !== "") state.toEvaluate.add(gitRepoUid);
   return sends;
 }
 
-/** A message that waits for siblings looks again this often. All look at the same moments, so that one step serves them. */
+/**
+ * The polling interval of a message that waits for siblings. All such messages poll at the same instants, so that one step
+ * handles them all.
+ */
 const siblingsPollMs = 1_000;
 
-/** Lets a stored message wait for its siblings, or leaves the end of an alert to them. */
+/** Delays a stored message until its siblings are ready, or delegates the resolve of an alert to them. */
 function coordinateWithSiblings(state: DeliveryState, stream: StreamState, now: number): "kept" | "left" {
   if ((getMessageCause(stream.queue[0]) ?? stream.rule?.pager) === undefined || getPauseEndMs(stream) > now) return "kept";
   const pending = getStoredHead(state, stream);
@@ -94,7 +99,7 @@ function isUnstored({ head: { phase } }: StreamState): boolean {
   return phase === "queued" || phase === "storing";
 }
 
-/** The stream's first message, if only a pause may keep it from being sent. */
+/** Returns the stream's first message if it is stored, and nothing but a pause can prevent sending it. */
 function getStoredHead(state: DeliveryState, stream: StreamState): HeadMessage | undefined {
   const [rule, message] = [getSendingRule(state, stream), stream.queue[0]];
   if (rule === null || message === undefined || stream.head.phase !== "stored") return undefined;
@@ -131,7 +136,10 @@ function getPauseEndMs({ head: { phase, notBeforeMs, deferredUntilMs } }: Stream
   return phase === "queued" && deferredUntilMs > 0 ? deferredUntilMs : Infinity;
 }
 
-/** Handles a stream that cannot send now. It may sleep only if the reason lies in the stream, whose next change wakes it. */
+/**
+ * Handles a stream that cannot send now. It may sleep only if the reason is in the stream's own state, because only a change of
+ * that state wakes it.
+ */
 function skipStream({ active }: DeliveryState, stream: StreamState): void {
   if (stream.queue.length === 0) active.delete(stream);
   else if (stream.rule === null || stream.head.phase === "sending" || isSendingDisabled(stream)) active.sleep(stream, Infinity);
@@ -149,7 +157,7 @@ function getSendingRule(state: DeliveryState, stream: StreamState): Rule | null 
   return isSendingDisabled(stream) || needsEvaluation(state, stream) || state.inFlight.has(stream.key) ? null : stream.rule;
 }
 
-/** True if one of the stream's GitRepos has changed and was not judged since. */
+/** True if one of the stream's GitRepos has changed and has not been evaluated since. */
 function needsEvaluation({ toEvaluate }: DeliveryState, { gitRepoUid, memberUids }: StreamState): boolean {
   return toEvaluate.has(gitRepoUid) || memberUids.some((it) => toEvaluate.has(it));
 }
@@ -198,7 +206,7 @@ function markInFlight(state: DeliveryState, { stream, address }: Pick<DueMessage
 function createJoinedSend(state: DeliveryState, due: DueMessage, now: number): Send {
   const found = collectJoinedMessages(state, due, (it) => getStoredHead(state, it));
   const joined = { ...(found[0] ?? due), message: joinMessages(found.map((it) => it.message)) };
-  // A template that reads the number of apps could send the whole elsewhere than its parts.
+  // A template that reads the number of apps could route the joined message differently from its parts.
   const [{ stream, rule, message }, all] = computeRouteKey(joined) === computeRouteKey(due) ? [joined, found] : [due, [due]];
   for (const member of all) markInFlight(state, { ...member, address: due.address }, now);
   const parts = all.map((it) => ({ stream: it.stream.key, rule: it.rule, message: it.message }));
@@ -215,7 +223,10 @@ function createJoinedSend(state: DeliveryState, due: DueMessage, now: number): S
   };
 }
 
-/** The thread or the pending commits that a webhook's earlier messages left, and that the next message continues or closes. */
+/**
+ * Returns the thread or the pending commits that a webhook's earlier messages created at the receiver. The next message continues
+ * or closes them.
+ */
 function getReceiverContext(stream: StreamState, { config }: Rule): Pick<Send, "thread" | "pendingCommits"> {
   if (!isWebhook(config) || config.perCommit !== true) return stream.thread === null ? {} : { thread: stream.thread };
   return { pendingCommits: listPossiblePositions(stream).flatMap((it) => (isUnsettledEvent(it.event) ? [it.commit] : [])) };

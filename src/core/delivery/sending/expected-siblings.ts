@@ -3,14 +3,17 @@ import { type ExpectedUpdate, type SiblingWait, siblingNames } from "../stream/s
 import type { DeliveryState } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
 
-/** News that began further apart has two causes. This is long enough for a poll of a minute, and for Fleet's Job. */
+/**
+ * Updates that began further apart than this count as having different causes. It is long enough for a one-minute polling
+ * interval and Fleet's Job.
+ */
 const sameCauseWindowMs = 120_000;
 
 export function areInSameCauseWindow(one: Pick<ExpectedUpdate, "sinceMs">, other: Pick<ExpectedUpdate, "sinceMs">): boolean {
   return Math.abs(one.sinceMs - other.sinceMs) <= sameCauseWindowMs;
 }
 
-/** The other apps that have the same news in prospect. An app comes once for each of its stages. */
+/** Lists the other apps for which the same update is expected. An app is listed once for each of its stages. */
 export function* listExpectedSiblings(state: DeliveryState, wait: SiblingWait): Generator<{ app: string; isLikely: boolean }> {
   for (const stream of state.siblings.lookUp(siblingNames.expecting(wait.cause))) {
     if (!isReporting(stream)) continue;
@@ -23,7 +26,7 @@ export function* listExpectedSiblings(state: DeliveryState, wait: SiblingWait): 
   }
 }
 
-/** True if another GitRepo reads what the change has touched, and has not got the change yet. */
+/** True if another GitRepo reads the changed folders and has not received the change yet. */
 export function hasSiblingBehind(state: DeliveryState, { branch, earlierCommits, folders, gitRepoUid }: SiblingWait): boolean {
   const isBehind = (it: StreamState) =>
     isReporting(it) && it.gitRepoUid !== gitRepoUid && (folders === "all" || readsAny(it.forecast?.paths, folders));
@@ -37,7 +40,8 @@ function readsAny(paths: readonly string[] | undefined, folders: ReadonlySet<str
 }
 
 /**
- * True if the stream's first message should wait. `isAlmostReady` says whether a sibling's message can soon be sent, but not yet.
+ * True if the stream's first message should wait. `isAlmostReady` is true for a sibling whose message cannot be sent yet, but
+ * soon.
  */
 export function shouldWaitForSiblings(
   state: DeliveryState,
@@ -46,7 +50,7 @@ export function shouldWaitForSiblings(
 ): boolean {
   const { siblingWait: wait, queue } = stream;
   const cause = queue[0]?.appUpdate?.cause;
-  // The app's further news waits behind this message.
+  // The app's later updates are queued behind this message, so it does not wait if there are any.
   if (wait === undefined || cause === undefined || now >= wait.untilMs || queue.length > 1) return false;
   const isSucceeding = (commit: string) => state.siblings.has(siblingNames.succeeding(wait.branch, commit), isReporting);
   if (wait.isUnblocked && wait.earlierCommits.some(isSucceeding)) return true;
@@ -55,7 +59,7 @@ export function shouldWaitForSiblings(
   return state.siblings.has(siblingNames.holding(cause), isAlmostReady);
 }
 
-/** An orphan is no longer judged, so its outlook is out of date. */
+/** An orphan is no longer evaluated, so its forecast is out of date. */
 function isReporting(stream: StreamState): boolean {
   return stream.orphanedFor === "";
 }

@@ -5,18 +5,20 @@ import type { DeliveryState } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { type HeadMessage, type SendAction, computeReceiverKey, computeRouteKey } from "./joining.ts";
 
-// News about clusters and repositories is joined like that about apps (joining.ts). Each cluster and each GitRepo keeps its own
-// stream, and those whose trouble began together share an alert, also in a chat.
+// Updates about clusters and repositories are joined like updates about apps (joining.ts). Each cluster and each GitRepo keeps
+// its own stream. Streams whose problems began at about the same time share an alert, even in a chat.
 
-/** What a trouble has in common with its siblings. */
+/** What problems must have in common to share an alert. */
 export interface JoinCriteria {
   readonly facts: readonly string[];
   readonly sinceMs: number;
-  /** Trouble that began further apart is another one, and so is heard although the first has not ended. */
+  /** A problem that began further apart than this is a separate one, and is reported even if the first is not resolved. */
   readonly windowMs: number;
 }
 
-/** Lets the stream join or open the alert of a trouble, for the message that begins it. */
+/**
+ * Adds the stream to the shared alert of a problem, or opens that alert. Call it for the message that first reports the problem.
+ */
 export function joinSharedAlert(
   state: DeliveryState,
   pending: HeadMessage,
@@ -44,7 +46,7 @@ export function joinSharedAlert(
   return { cause: alert.id, alertKey: alert.key };
 }
 
-/** Takes the stream out of its alert, for a message that begins no trouble. */
+/** Removes the stream from its shared alert. Call it for a message that reports no new problem. */
 export function leaveSharedAlert({ stream, rule, message }: HeadMessage): SharedUpdate {
   const { sharedAlert, identity } = stream;
   setSharedAlert(stream, undefined);
@@ -54,12 +56,16 @@ export function leaveSharedAlert({ stream, rule, message }: HeadMessage): Shared
 
 /** The longest wait for siblings that are being stored. */
 const storingWaitMaxMs = 11_000;
-/** The GitRepos of a repository notice its trouble within a poll, and a script deletes several clusters within this time. */
+/**
+ * Within this time, all GitRepos of a repository have polled and detected its problem, and a script has deleted several clusters.
+ */
 const gatherMs = 20_000;
-/** Agents that come back together check in within this time. */
+/** Agents that reconnect together check in within this time. */
 const reconnectWindowMs = 58_000;
 
-/** Whether a stored message waits for its siblings. `isAlmostReady` is true for a stream whose message can soon be sent. */
+/**
+ * Decides whether a stored message waits for its siblings. `isAlmostReady` is true for a stream whose message can soon be sent.
+ */
 export function decideSharedUpdateAction(
   state: DeliveryState,
   { stream, message, isAlmostReady }: HeadMessage & { readonly isAlmostReady: (sibling: StreamState) => boolean },
@@ -78,7 +84,7 @@ export function decideSharedUpdateAction(
   return now < createdMs + waitMs || (now < createdMs + waitMs + storingWaitMaxMs && hasSibling(isAlmostReady)) ? "wait" : "send";
 }
 
-/** Clusters that go silent together are found in one pass, so that news needs no wait. */
+/** Clusters that go offline together are detected in the same step, so that update needs no wait. */
 function getSiblingWaitMs(
   { event, rollout, endsFailure }: Message,
   { hasOpenSibling }: { hasOpenSibling: () => boolean },

@@ -17,22 +17,21 @@ import { appSubjectPrefix } from "../stream/reported-apps.ts";
 import { areInSameCauseWindow, listExpectedSiblings, hasSiblingBehind } from "./expected-siblings.ts";
 import { type AppUpdate, buildAlertKey } from "../../message/app-update.ts";
 
-/*
- * Decides what is joined, so that people hear of a cause once. Each app's message is still filtered, queued and stored in its own
- * stream, which keeps its order and its delivery. Only two things are shared:
- *
+/**
+ * Decides which messages are joined, so that each cause is reported once. Each app's message is still filtered, queued and stored
+ * in its own stream, which guarantees its order and delivery. Only two things are shared:
  * - One request carries the first messages of several streams (`collectJoinedMessages`).
- * - Several streams give their alert one key (`selectSharedAlert`), and only the last end is sent (alert-resolves.ts).
+ * - Several streams use the same alert key (`selectSharedAlert`), and only the last resolve is sent (alert-resolves.ts).
  */
 
-/** A stream's first message. */
+/** A stream's first message, with the stream and its rule. */
 export interface HeadMessage {
   readonly stream: StreamState;
   readonly rule: Rule;
   readonly message: Message;
 }
 
-/** What becomes of a stored message now. "leave": a sibling's message says it, so it counts as delivered. */
+/** What to do with a stored message now. "leave": a sibling's message reports the same, so this one counts as delivered. */
 export type SendAction = "send" | "leave" | "wait";
 
 /** A cache, because a webhook's settings are long. */
@@ -50,7 +49,10 @@ function hashFacts(facts: readonly unknown[]): string {
   return hash("sha256", JSON.stringify(facts), "base64url").slice(0, 22);
 }
 
-/** Equal for messages that go the same way. A template can choose a channel by any field of the message. */
+/**
+ * Equal for messages that go to the same URL and channel, with the same headers. A template can select these by any field of the
+ * message.
+ */
 export function computeRouteKey({ stream, rule, message }: HeadMessage): string {
   const { config } = rule;
   const templates = isWebhook(config)
@@ -61,13 +63,13 @@ export function computeRouteKey({ stream, rule, message }: HeadMessage): string 
   try {
     return computeReceiverKey(rule, stream.identity.gitRepoNamespace, templates.map(render));
   } catch (error) {
-    // The message goes alone, and is parked with this error.
+    // The message is not joined, and is later parked with this error.
     if (error instanceof TemplateError) return stream.key;
     throw error;
   }
 }
 
-/** The messages for one request, with `due` among them. `getStoredHead` gives a stream's first message if that may be sent. */
+/** Returns the messages for one request, including `due`. `getStoredHead` returns a stream's first message if it may be sent. */
 export function collectJoinedMessages(
   state: DeliveryState,
   due: HeadMessage,
@@ -78,7 +80,7 @@ export function collectJoinedMessages(
   const [joinKey, route] = [computeJoinKey(due), computeRouteKey(due)];
   const siblings = [...state.siblings.lookUp(siblingNames.holding(cause))].flatMap((it) => getStoredHead(it) ?? []);
   const parts = siblings.filter((it) => mayJoin(it) && computeJoinKey(it) === joinKey && computeRouteKey(it) === route);
-  // A few apps can go down together by chance, and a message shows only one error.
+  // A few apps can fail together by chance, and a message shows only one error.
   const needsSameError = isLater === true && !isManyApps(parts.reduce((sum, it) => sum + (it.message.appUpdate?.count ?? 0), 0));
   const matching = needsSameError
     ? parts.filter((it) => getErrorFingerprint(it.message) === getErrorFingerprint(due.message))
@@ -86,19 +88,19 @@ export function collectJoinedMessages(
   return matching.sort((one, other) => (one.stream.key < other.stream.key ? -1 : 1));
 }
 
-/** What the message may share with its siblings, by the present rule; undefined if nothing. */
+/** What the message may share with its siblings under the current rule; undefined if nothing. */
 export function getJoinMode({ rule, message }: Pick<HeadMessage, "rule" | "message">): Preset["joins"] {
   if (message.sharedUpdate !== undefined) return getEventJoinMode(rule);
   return message.appUpdate && getPresetJoinMode(rule.config);
 }
 
-/** A refusal may be the fault of one part, which must not keep the others from their receiver. */
+/** One part can cause the rejection of a joined message, and must not block the other parts. */
 function mayJoin(pending: HeadMessage): boolean {
   const { head } = pending.stream;
   return getJoinMode(pending) !== undefined && head.parkedFor !== "Refused" && head.parkedFor !== "TemplateFailed";
 }
 
-/** Equal for messages of which one sentence is true. A request that has failed is repeated with the same parts. */
+/** Equal for messages that one sentence can describe. A failed request is retried with the same parts. */
 function computeJoinKey({ message, rule, stream: { head } }: HeadMessage): string {
   const { event, installation, commit, appUpdate } = message;
   const { harm, isLater, podFault, isReduced, removal, isStillEdited, remark } = appUpdate ?? {};
@@ -117,7 +119,7 @@ function computeJoinKey({ message, rule, stream: { head } }: HeadMessage): strin
     installation,
     event === "AppRolledBack" && commit,
     details,
-    // Messages that were made for a chat have one cause and different keys. A request resolves only one key.
+    // Messages that were created for a chat have the same cause but different keys. A request resolves only one key.
     isPager(rule.config) && appUpdate?.alertKey,
     head.failures > 0 && head.sentMs,
   ]);
@@ -134,7 +136,7 @@ export function selectSharedAlert(state: DeliveryState, pending: HeadMessage, wa
   );
   if (open !== undefined) return open.sharedAlert && { ...open.sharedAlert, escalations: undefined };
   const likely = new Set([...listExpectedSiblings(state, wait)].flatMap((it) => (it.isLikely ? [it.app] : []))).size;
-  // A Job fails without an earlier sign, so nothing tells how many will follow.
+  // A Job fails without warning, so the number of failures that will follow cannot be predicted.
   const isShared =
     appUpdate.harm === "blocked"
       ? appUpdate.server !== undefined || likely > 0 || hasSiblingBehind(state, wait)
@@ -153,10 +155,12 @@ export function newUnsharedAlert(
   return { key, id, origin: id, sinceMs: createdMs, openedMs: createdMs };
 }
 
-/** Each repository meets a broken server only with its next commit. After this time, that calls somebody again. */
+/** A broken server affects each repository only at its next commit. After this time, such a failure opens a new alert. */
 const sameServerMs = 3_600_000;
 
-/** True if a failure of the alert's cause belongs to it. An app that was well when the alert opened has a new outage. */
+/**
+ * True if a failure with the alert's cause belongs to the alert. An app that was healthy when the alert opened has a new outage.
+ */
 function coversFailure(alert: SharedAlert, wait: SiblingWait, { server, isLater }: AppUpdate): boolean {
   if (server !== undefined) return wait.sinceMs <= alert.openedMs + sameServerMs;
   return areInSameCauseWindow(alert, wait) && (isLater !== true || wait.sinceMs <= alert.openedMs);

@@ -3,13 +3,12 @@ import type { Rule } from "../../notification/rule.ts";
 import { type EndpointAddress, getRuleAddress } from "../stream/endpoint.ts";
 import type { StreamState } from "../stream/stream.ts";
 
-/** A cache: each visit to a stream needs its address, and parsing a URL is expensive. A webhook's streams share one entry. */
+/** The address is needed whenever a stream is visited, and parsing a URL is expensive. A webhook's streams share one entry. */
 const addressCache = new WeakMap<
   StreamState | Rule,
   { rule: Rule; repo: string; isUnchanged: boolean; address: EndpointAddress }
 >();
 
-/** The address of the stream's first message. */
 export function getHeadAddress(stream: StreamState, rule: Rule): EndpointAddress {
   const isPerStream = isOnHost(rule.config);
   const key = isPerStream ? stream : rule;

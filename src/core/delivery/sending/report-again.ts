@@ -37,7 +37,10 @@ function beginReporting(state: DeliveryState, { stream, commit }: { stream: Stre
   state.toEvaluate.add(stream.gitRepoUid);
 }
 
-/** Records that the last reported mark was overwritten, so that it is sent again. Does nothing if every phase is news already. */
+/**
+ * Records that the last reported mark was overwritten, so that it is sent again. Does nothing if any phase would be reported
+ * anyway.
+ */
 export function reportAgain(state: DeliveryState, stream: StreamState, now: number): void {
   const { acknowledged } = stream;
   if (acknowledged === null || acknowledged.event === "GitRepoRemoved") return;

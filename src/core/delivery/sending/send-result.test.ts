@@ -20,7 +20,7 @@ const rule = sampleRule("commitStatus");
 const ahead = { relation: () => "ahead" as const, ...withoutLandings };
 const startMs = 1_000_000;
 
-/** Takes an input, and answers every save at once. */
+/** Applies an input, and completes every save at once. */
 function feed(state: DeliveryState, input: DeliveryInput | null, now: number): DeliveryEffect[] {
   const effects = step(state, input, now);
   const saves = effects.filter((it) => it.kind === "save");
@@ -49,7 +49,7 @@ function againMs(outcome: SendOutcome, now: number): number {
 }
 
 describe("after a send's outcome", () => {
-  test("if it is unknown, GitHub is not asked before the lost request has settled", () => {
+  test("if it is unknown, GitHub is not queried before the lost request has settled", () => {
     const settledMs = startMs + 30_000;
     expect(againMs({ kind: "unknown", reason: "reset", settledMs }, startMs + 20_000)).toBeGreaterThanOrEqual(settledMs);
   });
@@ -67,7 +67,7 @@ describe("after a send's outcome", () => {
     expect(sendsOf(feed(state, null, now + limits.retryMinMs))).toHaveLength(1);
   });
 
-  test("the remark of a partial delivery is noted", () => {
+  test("the note of a partial delivery is recorded", () => {
     const { state, stream } = sending();
     const effects = feed(state, { kind: "sent", stream, outcome: { kind: "delivered", remark: "no comment on #2" } }, startMs);
     expect(effects).toContainEqual({
@@ -160,7 +160,7 @@ test("an intent covers no message once the save that removes it has started", ()
   expect(sendsOf(feed(state, { kind: "saved", namespace, name }, laterMs))).toHaveLength(1);
 });
 
-test("an answer counts for the endpoint that gave it, even if the stream's URL has changed", () => {
+test("a response counts for the endpoint that sent it, even if the stream's URL has changed", () => {
   const state = newDeliveryState("");
   const { config, ...former } = sampleRule("webhook");
   if (config.type !== "webhook") throw new Error("a webhook was asked for");
@@ -189,7 +189,7 @@ test.each([
   const stored = new Map<string, DeliveryDocument>();
   const reported = new Set<string>();
   const abandoned: string[] = [];
-  /** Answers every effect. Only messages about "a" fail. */
+  /** Completes every effect. Only messages about "a" fail. */
   const play = (effects: readonly DeliveryEffect[], now: number): void => {
     for (const effect of effects) {
       if (effect.kind === "save") {
@@ -232,7 +232,7 @@ test("an acknowledgement during shutdown is saved at once", () => {
   expect(effects.filter((it) => it.kind === "save")).toHaveLength(1);
 });
 
-test("a webhook that went on without an answer about history is tried again as soon as any other", () => {
+test("a webhook that continued without the git history is retried as soon as any other", () => {
   const state = newDeliveryState("");
   const webhook = sampleRule("webhook");
   const look = (commit: string, now: number) => {
@@ -247,7 +247,7 @@ test("a webhook that went on without an answer about history is tried again as s
   const overMs = startMs + webhook.timing.maxHoldMs;
   expect(look("b", overMs).map((it) => it.message.relation)).toEqual(["unknownEver"]);
   feed(state, { kind: "sent", stream, outcome: { kind: "retry", reason: "503", notBeforeMs: 0, endpointUntilMs: 0 } }, overMs);
-  // After a failure the rollout is judged again before the retry.
+  // After a failure the rollout is reevaluated before the retry.
   expect(look("b", overMs + 1).length + look("b", overMs + 2 * limits.retryMinMs).length).toBe(1);
 });
 

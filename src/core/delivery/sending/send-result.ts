@@ -16,7 +16,7 @@ import { handOverReceivers } from "./alert-resolves.ts";
 
 /**
  * Applies the outcome of a send to its streams, and returns notes of what happened, which `recordSendResult` reads. After a
- * failure the GitRepo is also judged again (`requeueAfterSend` in core/step.ts), which under `latest` withdraws a message that is
+ * failure the GitRepo is also reevaluated (`requeueAfterSend` in core/step.ts). Under `latest`, that withdraws a message that is
  * no longer true.
  */
 export function handleSendResult(
@@ -31,7 +31,7 @@ export function handleSendResult(
   return [key, ...others].flatMap((it) => handleStreamResult(state, { key: it, outcome }, now));
 }
 
-/** Acknowledges a message without a request, because another stream has begun its shared alert, or will end it. */
+/** Acknowledges a message without a request, because another stream has opened its shared alert, or will resolve it. */
 export function delegateToSibling(state: DeliveryState, pending: { stream: StreamState; message: Message }, now: number): void {
   handOverReceivers(state, pending, now);
   markDelivered(state, pending, now);
@@ -67,7 +67,7 @@ interface FailedSend {
 
 function handleSendFailure(state: DeliveryState, { stream, send, outcome }: FailedSend, now: number): DeliveryNote {
   const { reason } = outcome;
-  // Give up at last, so that one message cannot block the queue for ever.
+  // Give up eventually, so that one message cannot block the queue for ever.
   if (send.rule.order === "every" && now - stream.triedSinceMs >= limits.giveUpMs) {
     abandonHead(stream);
     markUnsaved(state, stream, { isUrgent: false, now });
@@ -93,7 +93,10 @@ function handleSendFailure(state: DeliveryState, { stream, send, outcome }: Fail
   return { kind: outcome.kind === "retry" ? "retried" : "unknown", ...send, reason };
 }
 
-/** The first pause after a server's refusal. It is short: a refusal may end within seconds, as when a token is replaced. */
+/**
+ * The first pause after a server rejects a message. It is short, because the cause may be fixed within seconds, as when a token
+ * is replaced.
+ */
 const rejectedPauseMinMs = 15_000;
 
 function getParkDurationMs(code: ParkCode, parkings: number): number {

@@ -10,8 +10,9 @@ import type { StreamState } from "../stream/stream.ts";
 const waitMaxMs = 30_000;
 
 /**
- * Delays a success while other rows of its comment only wait for their settle time, because an e-mail shows only a comment's
- * first text. The stream that settles last does not wait, and writes all rows. The delayed message then has nothing to write.
+ * Delays a success while other rows of its comment are only waiting for their settle time, because an e-mail notification shows
+ * only a comment's first text. The stream that settles last does not wait, and writes all rows. The delayed message then has
+ * nothing to write.
  */
 export function deferForSettlingStages(state: DeliveryState, { stream, rule }: { stream: StreamState; rule: Rule }): void {
   const [message] = stream.queue;

@@ -15,13 +15,13 @@ const preparedMax = 2;
 const gatherMs = 20_000;
 
 /**
- * Paces the messages that say "No changes". They reach a git host through side lanes (see `addressOf`), so that they do not delay
- * real changes. One instance serves one pass over the streams.
+ * Throttles "No changes" messages. They reach a git host through side lanes (see `getRuleAddress`), so that they do not delay
+ * real changes. Each dispatch uses a new instance.
  */
 export class SideLanes {
   readonly #state: DeliveryState;
   readonly #now: number;
-  /** The number of streams with marks that this pass has visited, by endpoint. */
+  /** The number of streams with marks that this dispatch has visited, by endpoint. */
   readonly #prepared = new Map<string, number>();
 
   constructor(state: DeliveryState, now: number) {

@@ -30,7 +30,7 @@ const pullRequest = (title: string): PullRequest => ({
   url: "",
 });
 
-/** One process. Its saves wait until they are answered: a write may reach the store late. */
+/** One process. Its saves wait until the test completes them: a write may reach the store late. */
 class Holder {
   readonly sent: Message[] = [];
   readonly sentMs: number[] = [];
@@ -104,7 +104,7 @@ class Holder {
   }
 }
 
-/** Both holders know that "a" was reported. The former stores `stored` after the next has loaded and has seen `found`. */
+/** Both holders have "a" as reported. The previous holder stores `stored` after the next has loaded and has seen `found`. */
 function handOver(
   rule: Rule,
   { stored, found, isGitKnown = true }: { stored: string; found: string; isGitKnown?: boolean },
@@ -122,7 +122,7 @@ function handOver(
   return { former, next };
 }
 
-describe("a former holder's last write comes after its successor has begun", () => {
+describe("a previous holder's last write arrives after its successor has started", () => {
   const every = sampleRule("webhook", { order: "every" });
   const latest = sampleRule("webhook");
   /** The stream's first message was made in second 1000. */
@@ -174,7 +174,7 @@ describe("a former holder's last write comes after its successor has begun", () 
     expect(reported(next).slice(1)).toEqual(["3 GitRepoFailed ac diverged", "4 GitRepoFailed acd ahead"]);
   });
 
-  test("the next message continues from the last one that the former holder delivered", () => {
+  test("the next message continues from the last one that the previous holder delivered", () => {
     const former = new Holder(every, []);
     former.look("a");
     former.finish();
@@ -203,7 +203,7 @@ describe("a former holder's last write comes after its successor has begun", () 
     expect(former.saves.at(-1)?.spec.streams.join()).toContain(next.sent[0]?.id ?? "none");
   });
 
-  test("the former holder's attempts from before the acknowledged position are ignored", () => {
+  test("the previous holder's attempts from before the acknowledged position are ignored", () => {
     const former = new Holder(latest, []);
     former.look("a");
     former.finish();
@@ -239,7 +239,7 @@ describe("a former holder's last write comes after its successor has begun", () 
     expect(reported(next)).toEqual(["2 GitRepoFailed a same"]);
   });
 
-  test("nothing is sent until the former holder's possible request has settled", () => {
+  test("nothing is sent until the previous holder's possible request has settled", () => {
     const { next } = handOver(every, { stored: "ab", found: "abc" });
     const beganMs = next.now;
     next.finish();
@@ -247,7 +247,7 @@ describe("a former holder's last write comes after its successor has begun", () 
   });
 });
 
-test("a Delivery that is deleted while the process runs is written again: nothing is forgotten, and nothing reported twice", () => {
+test("a Delivery that is deleted while the process runs is written again: nothing is lost, and nothing reported twice", () => {
   const holder = new Holder(sampleRule("webhook"), []);
   holder.look("a");
   holder.finish();
@@ -258,7 +258,7 @@ test("a Delivery that is deleted while the process runs is written again: nothin
   expect(written?.spec.streams.join()).toContain('"acknowledged":{"epoch":0,"commit":"a"');
 });
 
-test("a former holder's late write is adopted even if a save of the next holder failed before", () => {
+test("a previous holder's late write is adopted even if a save of the next holder failed before", () => {
   const former = new Holder(sampleRule("webhook"), []);
   former.look("a");
   const next = new Holder(sampleRule("webhook"), former.finish().slice(-1));

@@ -20,8 +20,8 @@ import { addAlertedReceiver } from "../stream/alerted-receivers.ts";
 import { setSharedAlert } from "../stream/siblings.ts";
 
 /**
- * Merges a former Lease holder's late write of the Delivery. Receivers may have seen its positions, and its unsent messages must
- * be sent. There is nothing to merge if only labels changed, or if the conflict is with this process's own write.
+ * Merges a late write of the Delivery by a previous Lease holder. Receivers may have seen its positions, and its unsent messages
+ * must be sent. There is nothing to merge if only labels changed, or if the conflict is with this process's own write.
  */
 export function adoptConflictingWrite(
   state: DeliveryState,
@@ -54,7 +54,7 @@ function adoptStream(state: DeliveryState, { stream, other }: { stream: StreamSt
   );
   const hasOtherMessages = other.queue.some((it) => !stream.queue.some(({ id }) => id === it.id));
   if (!isOtherAhead && !hasOtherMessages && newPositions.length === 0) return;
-  // Our queued messages are about the former repository.
+  // Our queued messages are about the previous repository.
   if (isOtherRepository && !isSending) dropQueue(stream);
   if (isOtherAhead) continueFrom(stream, other);
   else adoptPossiblePositions(stream, { possible: newPositions, hasOpenFailure: other.hasOpenFailure });
@@ -64,7 +64,7 @@ function adoptStream(state: DeliveryState, { stream, other }: { stream: StreamSt
     adoptReceived(stream, { ...stream, reportedVersion: other.reportedVersion });
   }
   adoptQueue(stream, other, { isLedgerTheirs: isOtherAhead || takesLedger });
-  // Decide again with the adopted state. That also queues the unplaced messages.
+  // Reevaluate with the adopted state. That also requeues the messages in `toRequeue`.
   if (followsGit(stream)) state.toEvaluate.add(stream.gitRepoUid);
   if (!isSending) waitForOtherProcess(stream, now);
 }
@@ -79,8 +79,8 @@ function isOldCopy(other: StreamState, stream: StreamState): boolean {
 }
 
 /**
- * True if both processes have finished the same messages, and the former Lease holder has queued news of its ledger. Such
- * messages name a version of that ledger, so the stream must continue with it.
+ * True if both processes have finished the same messages, and the previous Lease holder has queued an update from its ledger.
+ * Such messages refer to a version of that ledger, so the stream must continue with it.
  */
 function needsOtherLedger(stream: StreamState, other: StreamState): boolean {
   const isEquallyFar = getLastFinishedSequence(other) === getLastFinishedSequence(stream);
@@ -98,7 +98,9 @@ function getLastFinishedSequence({ queue, sequence, stored }: StreamState): numb
   return waiting === undefined ? sequence : waiting.sequence - 1;
 }
 
-/** Takes over the state of a former Lease holder that has sent more than we know, or has started on another repository. */
+/**
+ * Takes over the state of a previous Lease holder that has sent more than this process, or has switched to another repository.
+ */
 function continueFrom(stream: StreamState, other: StreamState): void {
   attachGitRepo(stream, { uid: stream.gitRepoUid, repo: other.repo, app: stream.app ?? other.app });
   adoptObserved(stream, other);
@@ -111,7 +113,7 @@ function continueFrom(stream: StreamState, other: StreamState): void {
 
 /**
  * The positions in the other process's copy that follow `acknowledged`; the receiver is past the earlier ones. Returns all
- * positions if the copy lacks `acknowledged`.
+ * positions if the copy does not contain `acknowledged`.
  */
 function listPositionsAfter(acknowledged: ReceiverPosition | null, other: StreamState): readonly ReceiverPosition[] {
   const positions = listPossiblePositions(other);
@@ -121,8 +123,8 @@ function listPositionsAfter(acknowledged: ReceiverPosition | null, other: Stream
 }
 
 /**
- * Merges the queues. The former Lease holder's messages keep their numbers and ids, because it may have sent the first. Our
- * unstored messages were never sent, so they go behind. A stored message that the former holder no longer has was delivered.
+ * Merges the queues. The previous Lease holder's messages keep their numbers and ids, because it may have sent the first. Our
+ * unstored messages were never sent, so they go last. A stored message that the previous holder no longer has was delivered.
  */
 function adoptQueue(stream: StreamState, other: StreamState, { isLedgerTheirs }: { isLedgerTheirs: boolean }): void {
   // The versions of one process's ledger mean nothing in the other's.
@@ -130,14 +132,15 @@ function adoptQueue(stream: StreamState, other: StreamState, { isLedgerTheirs }:
   const [head] = stream.queue;
   const inFlight = stream.head.phase === "sending" && head !== undefined ? [head] : [];
   const isOwn = (it: Message) => !inFlight.includes(it) && (it.sequence === 0 || it.sequence > stream.stored.sequence);
-  // Our messages about apps are dropped. The adopted records of apps count, and any news that they lack is decided again.
+  // Our messages about apps are dropped. The adopted app records take precedence, and the next evaluation finds any update that
+  // they are missing.
   const own = stream.queue
     .filter((it) => isOwn(it) && it.appUpdate === undefined)
     .map((it): Message => ({ ...(isLedgerTheirs ? stripLedgerVersion(it) : it), id: "", sequence: 0 }));
   const theirs = other.queue
     .filter((it) => !inFlight.some(({ id }) => id === it.id))
     .map((it) => (isLedgerTheirs ? it : stripLedgerVersion(it)));
-  // The former holder may have sent a message that it withdrew. A repeat must use the same id.
+  // The previous holder may have sent a message that it withdrew. A repeat must use the same id.
   const unanswered = other.unanswered ?? stream.unanswered;
   const sequence = Math.max(stream.stored.sequence, other.sequence);
   const { installation } = other.sequence >= stream.stored.sequence ? other : stream;
@@ -145,7 +148,7 @@ function adoptQueue(stream: StreamState, other: StreamState, { isLedgerTheirs }:
   // The Delivery has the messages up to this number. After another conflict, they must not count as our own.
   setStoredSequence(stream, sequence);
   if (stream.rule?.order === "latest" && own.length > 0) {
-    // Our message replaces the former holder's, but reuses it and its id if both report the same event.
+    // Our message replaces the previous holder's, but reuses that message and its id if both report the same event.
     const queue = followsGit(stream) ? inFlight : [...inFlight, ...own];
     adoptMergedQueue(stream, { queue, sequence, installation, unanswered: theirs[0] ?? unanswered, toRequeue: stream.toRequeue });
     return;

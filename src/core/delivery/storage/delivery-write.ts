@@ -7,7 +7,7 @@ import { type StreamState, hasPendingMessages, canFlushLazily } from "../stream/
 import { snapshotIntents, storeStream } from "./stored-stream.ts";
 import { raiseRevision, beginStreamWrite, confirmStreamWrite } from "../stream/saves.ts";
 
-/** The number of recent writes whose digests a Delivery remembers. More than a few unknown outcomes in a row are rare. */
+/** The number of recent writes whose digests a Delivery keeps. More than a few unknown outcomes in a row are rare. */
 const ownWritesMax = 8;
 
 /** Serializes the Delivery's streams in order, and updates their revisions and `delivery.bytes`. */
@@ -21,7 +21,6 @@ export function storeStreams(delivery: Delivery): readonly string[] {
   return texts;
 }
 
-/** The total size of the texts in UTF-8. */
 export function sumUtf8Bytes(texts: readonly string[]): number {
   return texts.reduce((sum, text) => sum + Buffer.byteLength(text), 0);
 }
@@ -50,7 +49,8 @@ export function beginSave(delivery: Delivery, texts: readonly string[]): Deliver
       shard: delivery.shard,
       part: delivery.part,
       streamCount: streams.length,
-      // An unhurried stream does not count as pending, because its message will have arrived long before the next write.
+      // A stream whose write is not urgent does not count as pending, because its message will have arrived long before the next
+      // write.
       pending: streams.filter((it) => hasPendingMessages(it) && !canFlushLazily(it)).length,
       failing: failures.length,
       abandoned: streams.reduce((sum, it) => sum + it.dropped, 0),

@@ -9,12 +9,12 @@ import { recordJournal } from "../stream/observed.ts";
 import { addPossiblePosition } from "../stream/received.ts";
 
 /**
- * Notes, for the next write, that the receiver may soon see the message. Within an epoch each commit descends from the one
+ * Records, for the next write, that the receiver may soon see the message. Within an epoch each commit descends from the one
  * before, so the latest entry per epoch is enough to detect a stale commit or a rollback. If that entry replaces a different one,
  * the receiver may have either. Its event is then "any", and no success or failure counts as reported.
  *
- * If the receiver's state can be read back, the intent is coarse: "deploying X" is stored as "X, with any event". Its success
- * or failure can then be sent without another write.
+ * If the receiver's state can be read back, the intent is coarse: "deploying X" is stored as "X, with any event". Its success or
+ * failure can then be sent without another write.
  */
 export function recordIntent(stream: StreamState, message: Message): void {
   const position = getMessagePosition(message);

@@ -2,9 +2,9 @@ import { isFullSha } from "../../git/cherry-pick-trailers.ts";
 import type { ReflogEntry } from "../../git/reflog.ts";
 import { type Journal, type SeenCommit, showsSuccess } from "../stream/journal.ts";
 
-// Settled commits are most of a journal, and every write carries them. So each is packed into a short string (a "word"), at a
-// quarter of the size. The other commits stay in the plain lists. The release before this format reads only those lists, so after
-// a downgrade the packed commits are merely forgotten early.
+// Settled commits make up most of a journal, and every write includes them. Each is therefore packed into a short token, a
+// quarter of the size. The other commits stay in the plain lists. The release before this format reads only those lists, so a
+// downgrade merely drops the packed commits early.
 
 /** The stored digits encode indexes into these lists. Only `marks` may grow, and only at its end. */
 const outcomes = ["open", "ran", "degraded", "failed"] as const;
@@ -12,14 +12,14 @@ const marks = ["", "ended", "deployed", "ran"] as const;
 const changes = [undefined, "some", "none"] as const;
 const flags = ["mayHaveComeEarlier", "isRecovery", "isSkipped"] as const;
 
-/** The placeholder for a turn that is not packed. It refers to the next turn of the plain list. */
+/** The placeholder for a commit that is not packed. It refers to the next commit of the plain list. */
 const plainPlaceholder = "*";
 /** This many recent successes stay unpacked, so that the release before this format can still mark them as rolled back. */
 const plainSuccessesMax = 5;
 const codeLength = 2;
 const radix = 36;
 
-/** Packs the journal's settled turns. Each becomes two digits for its state, followed by its commit in base64url. */
+/** Packs the journal's settled commits. Each becomes two digits for its state, followed by its SHA in base64url. */
 export function packSeenCommits({ commits, runs }: Journal): { commits: readonly SeenCommit[]; packedTurns?: string } {
   // The commit before the running commit stays unpacked: a message names it if the running commit fails or is rolled back.
   const settledCount = commits.findIndex((it) => it.commit === runs) - 1;
@@ -38,8 +38,8 @@ export function unpackSeenCommits(packed: string | undefined, plainCommits: read
 }
 
 /**
- * Packs one turn. The tip and a HelmOp's version stay in the plain list. So does a commit with a pending or failed mark, because
- * every release must be able to correct that mark.
+ * Packs one commit. The tip and a HelmOp's version stay in the plain list. So does a commit with a pending or failed mark,
+ * because every release must be able to correct that mark.
  */
 function packCommit(seenCommit: SeenCommit): string {
   const mark = marks.findIndex((it) => it === seenCommit.shows);
@@ -63,7 +63,7 @@ function unpackCommit(token: string): SeenCommit | undefined {
   return { commit, outcome, shows, ...(change && { change }), ...Object.fromEntries(setFlags) };
 }
 
-/** Packs the oldest visits, as long as each ran from the same branch as the next. Only their commits are stored. */
+/** Packs the oldest reflog entries, as long as each ran from the same branch as the next. Only their commits are stored. */
 export function packReflog({ reflog }: Journal): { reflog?: readonly ReflogEntry[]; packedVisits?: string } {
   const isPlain = ({ commit, ref, state }: ReflogEntry, next: ReflogEntry | undefined) =>
     state !== "ran" || next?.state !== "ran" || ref !== next.ref || commit.includes(" ");

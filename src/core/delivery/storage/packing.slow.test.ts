@@ -33,12 +33,12 @@ const happening = fc.oneof(
 );
 type Happening = typeof happening extends fc.Arbitrary<infer T> ? T : never;
 
-/** core/delivery with a store that answers on demand and receivers that never answer, so messages pile up. */
+/** core/delivery with a store that responds on demand and receivers that never respond, so messages pile up. */
 class PiledUp {
   state: DeliveryState = newDeliveryState("");
   /** The stored Deliveries, by name. */
   readonly stored = new Map<string, DeliveryDocument>();
-  /** How often each stream is known to have been stored: by its last write that was answered. */
+  /** How often each stream is known to have been stored, according to its last confirmed write. */
   readonly known = new Map<string, number>();
   readonly sizes: number[] = [];
   #open: DeliveryEffect[] = [];

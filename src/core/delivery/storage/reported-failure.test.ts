@@ -98,7 +98,7 @@ describe.each([
   ["a status on a host that is down", status, down, { ...suspensions, ...departures }],
   ["a comment without history", comment, notInstalled, { ...suspensions, ...departures }],
   ["a webhook that is down", hook, down, suspensions],
-])("%s is no error", (_, destination, outcome, changes) => {
+])("%s is not an error", (_, destination, outcome, changes) => {
   test.each(Object.entries(changes))("while its GitRepo %s", (_name, { make, undo }) => {
     const player = startFailing(destination, outcome);
     player.pass(soonMs, ...make(destination));

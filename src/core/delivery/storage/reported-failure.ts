@@ -10,8 +10,9 @@ import { type StreamState, hasPendingMessages, isSendingDisabled } from "../stre
 const saveFailuresMax = 5;
 
 /**
- * True if the stream's errors and waits count, in conditions, gauges and Deliveries. They do not if the stream may not send, or only
- * tidies up a place that is no longer reported to: users have nothing to fix. The last webhooks of a deleted GitRepo do count.
+ * True if the stream's errors and waits count in conditions, gauges and Deliveries. They do not if the stream may not send, or
+ * only cleans up at a receiver that no longer gets reports, because users then have nothing to fix. The last webhooks of a
+ * deleted GitRepo do count.
  */
 export function canStreamFail(stream: StreamState): boolean {
   const { identity, rule, orphanedFor, destinationType } = stream;
@@ -30,7 +31,10 @@ export function getStreamFailure(stream: StreamState): string {
   return (hasPendingMessages(stream) ? stream.lastError : "") || stream.conditionError || (stream.stuck?.reason ?? "");
 }
 
-/** The failure shown to users, including a refused write. A Delivery never stores that failure: a successful write ends it. */
+/**
+ * The failure shown to users, including a failing write of the Delivery. A Delivery never stores that failure, because a
+ * successful write ends it.
+ */
 export function getReportedFailure(state: DeliveryState, stream: StreamState): string {
   return describeWriteFailure(state, stream) || getStreamFailure(stream);
 }

@@ -27,7 +27,7 @@ function burst() {
   return { state, fail, saves, firstSaved };
 }
 
-test("a burst has a bounded number of writes in flight, and the engine rests until one ends", () => {
+test("a burst has a bounded number of writes in flight, and the engine is idle until one finishes", () => {
   const { state, saves } = burst();
   expect(saves).toHaveLength(savesInFlightMax);
   expect(getDeliveryDueMs(state)).toBe(Infinity);

@@ -38,8 +38,8 @@ export type SaveInput =
   | { readonly kind: "saveFailed"; readonly namespace: string; readonly name: string; readonly reason: string };
 
 /**
- * Returns a `startSave` or `remove` for each Delivery that is due, the longest due first, up to `savesInFlightMax` in
- * each namespace. One write has all that has changed in the Delivery by then.
+ * Returns a `startSave` or `remove` for each Delivery that is due, the most overdue first, up to `savesInFlightMax` in each
+ * namespace. One write includes all of the Delivery's changes so far.
  */
 export function startDueSaves(state: DeliveryState, now: number): DeliveryEffect[] {
   const countFreeSlots = createSaveSlotCounter(state);
@@ -51,7 +51,7 @@ export function startDueSaves(state: DeliveryState, now: number): DeliveryEffect
   return chosen.map((delivery) => startSave(state, delivery, now));
 }
 
-/** The next time when `startDueSaves` has a Delivery to write; Infinity if there is none, or if a write must end first. */
+/** The next time when `startDueSaves` has a Delivery to write; Infinity if there is none, or if a write must finish first. */
 export function getNextSaveMs(state: DeliveryState): number {
   const countFreeSlots = createSaveSlotCounter(state);
   let next = Infinity;
@@ -61,8 +61,8 @@ export function getNextSaveMs(state: DeliveryState): number {
 }
 
 /**
- * Returns a function that says how many more writes may begin in a namespace. Each namespace has a separate limit, so that writes
- * which hang there (on an admission webhook, for example) delay no other namespace.
+ * Returns a function that counts how many more writes may begin in a namespace. Each namespace has a separate limit, so that
+ * writes which hang there (on an admission webhook, for example) delay no other namespace.
  */
 function createSaveSlotCounter({ unwritten }: DeliveryState): (namespace: string) => number {
   const inFlight = new Map<string, number>();

@@ -49,7 +49,7 @@ export const storedReportedApps = z.object({
 
 type LastRunBundles = readonly BundleFacts[] | undefined;
 
-/** Enough for some 2,000 apps whose versions are stored in their records. The API server refuses a stream at 256 KiB. */
+/** Enough for some 2,000 apps whose versions are stored in their records. The API server rejects a stream at 256 KiB. */
 const packedLengthMax = 65_536;
 
 /** A cache, because every save serializes each stream of a Delivery, and most records have not changed. */
@@ -68,7 +68,7 @@ export function storeReportedApps(apps: ReportedApps, ran: LastRunBundles): unkn
 
 /**
  * Compresses the records, without their versions if the text would be too long. After a restart, the next message about such an
- * app does not say which version it replaces.
+ * app does not show which version it replaces.
  */
 function packRecords(records: readonly ReportedAppRecord[], ran: LastRunBundles): string {
   const base = new Map(ran === undefined || packBundles(ran) === undefined ? [] : ran.map((it) => [it.name, it]));

@@ -32,7 +32,7 @@ export const storedBundleFacts = z.object({
 export const plainBundlesMax = 4;
 
 /**
- * Enough for some 2,000 bundles with a version each. A stream has two such lists at most, and the API server refuses a stream at
+ * Enough for some 2,000 bundles with a version each. A stream has at most two such lists, and the API server rejects a stream at
  * 256 KiB.
  */
 const packedLengthMax = 65_536;

@@ -113,7 +113,7 @@ const stateAfterEvent: Partial<Record<ReceiverPosition["event"], Partial<SeenCom
   GitRepoRemoved: { shows: "unreported" },
 };
 
-/** Builds a journal from the fields that the first release stored. Its early builds lack some of them. */
+/** Builds a journal from the fields that the first release stored. Some of them are missing in its early builds. */
 export function buildLegacyJournal(
   legacy: Partial<LegacyJournalFields> & {
     readonly acknowledged: ReceiverPosition | null;

@@ -40,7 +40,7 @@ type FlatField =
   | keyof EntryDetails
   | "copiedAs";
 
-/** The fields in which an entry differs from `createDefaultEntry`. null stands for a field that is absent. */
+/** The fields in which an entry differs from `createDefaultEntry`. null represents an absent field. */
 const nonDefaultFields = z.object({
   content: z.enum(["whole", "partial", "undone", "unknown"]).optional(),
   unknownReason: storedReason,
@@ -72,8 +72,8 @@ const nonDefaultFields = z.object({
 } satisfies Record<Exclude<FlatField, "number" | "commit" | "version" | "hashes">, z.ZodType>);
 
 /**
- * An entry is stored as a tuple (`createDefaultEntry` names its elements). A Delivery holds up to some hundred entries, and the
- * names of their fields would be longer than the values.
+ * An entry is stored as a tuple (`createDefaultEntry` names its elements). A Delivery holds up to a few hundred entries, and
+ * their field names would be longer than the values.
  */
 const storedEntry = z.tuple([number, text, z.enum(entryStatuses), number, number, number, text, nonDefaultFields]);
 type StoredEntry = z.infer<typeof storedEntry>;
@@ -126,7 +126,9 @@ function storeBundles({ bundles, entries }: Ledger, ran: readonly BundleFacts[] 
   return difference.length === 0 ? undefined : (isBaseStored && packBundles(difference)) || null;
 }
 
-/** Compresses the entries to less than half their size. They are two thirds of an old stream, and every write carries them. */
+/**
+ * Compresses the entries to less than half their size. They make up two thirds of an old stream, and every write includes them.
+ */
 function packEntries(entries: readonly Entry[]): string {
   if (entries.length === 0) return "";
   return deflateJson(entries.map((it) => storedEntryCache.get(it) ?? storeEntry(it)));
@@ -212,11 +214,14 @@ function diffFields(one: Readonly<Record<string, unknown>> | object, defaults: o
 /** The fields that an earlier version of Signalman stored instead of a ledger. */
 interface LegacyLedgerFields {
   readonly deployedCommit: string;
-  /** For each cluster that successes left out, the last commit that was reported before. The longest absence comes first. */
+  /**
+   * For each cluster that was missing from successes, the last commit reported before that. The cluster that has been missing
+   * longest comes first.
+   */
   readonly missed: readonly { readonly after: string }[];
   readonly queue: readonly Message[];
   readonly deployedRow: CommentRow | null;
-  /** The pull requests that got a report of a change. The list does not say which of them ran. */
+  /** The pull requests for which a change was reported. The list does not record which of them ran. */
   readonly touched: readonly number[];
 }
 

@@ -8,7 +8,7 @@ import { parseLegacyHeadline, formatLegacyHeadline } from "../../legacy/row-head
 const [text, number] = [z.string(), z.number()];
 const texts = z.array(text);
 
-/** A detail of a later version's kind is dropped, and its headline is read instead. */
+/** A detail whose kind comes from a later version is dropped, and the headline is parsed instead. */
 const storedDetail = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("offline"), names: texts }),
   z.object({ kind: z.literal("waiting"), opening: text, names: texts, count: number, reason: text }),

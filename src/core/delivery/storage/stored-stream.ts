@@ -215,9 +215,9 @@ export function restoreStream(text: string): StreamState | null {
       ledger === undefined ? buildLegacyLedger({ ...stream, missed, touched }) : restoreLedger(ledger, journal.lastRun?.bundles),
     ...(errorsRead !== true && sanitizeLegacyErrors(stream)),
     hasOpenFailure: stream.hasOpenFailure || mayHaveFailed,
-    // Loaded intents cover no message: until our first write, a former Lease holder's late write can still remove them.
+    // Loaded intents cover no message: until our first write, a late write by the previous Lease holder can still remove them.
     stored: { ...stream.stored, sequence: stream.sequence },
-    // The former process may have sent the first message.
+    // The previous process may have sent the first message.
     head: { ...stream.head, verify: stream.possible.length > 0, sentMs: stream.queue[0]?.createdMs ?? 0 },
   };
 }

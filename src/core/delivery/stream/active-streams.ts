@@ -4,9 +4,9 @@ import { WakeTimers } from "./wake-timers.ts";
 
 interface Entry {
   readonly stream: StreamState;
-  /** Grows with each added stream. Of two equally urgent messages, the one that has waited longer is sent first. */
+  /** Increases with each added stream. Of two equally urgent messages, the one that has waited longer is sent first. */
   readonly order: number;
-  /** The timers among which the stream last slept. While the stream is awake, its time there is Infinity. */
+  /** The timer queue in which the stream last slept. While the stream is awake, its time there is Infinity. */
   timers: WakeTimers<Entry> | null;
   lane: Lane | null;
 }
@@ -18,14 +18,14 @@ interface Entry {
 interface Lane {
   readonly address: EndpointAddress;
   readonly entries: Set<Entry>;
-  /** The endpoint's state at the last visit; "" if one of the streams has become due or has left since. */
+  /** The endpoint's state at the last visit; "" if one of the streams has become due or has left the lane since. */
   endpointState: string;
 }
 
 /**
- * The streams that may have a message to send. A stream is **awake**, or sleeps until a time, or waits in its endpoint's **line**
- * until the endpoint can take a request. Every change of a stream wakes it. A step costs O(due streams + endpoints that have a
- * line).
+ * The streams that may have a message to send. A stream is **awake**, or sleeps until a given time, or is on its endpoint's
+ * **waitlist** until the endpoint can take a request. Every change of a stream wakes it. A step costs O(due streams + endpoints
+ * that have a waitlist).
  */
 export class ActiveStreams {
   readonly #endpoints: Endpoints;
@@ -33,7 +33,7 @@ export class ActiveStreams {
   readonly #entries = new WeakMap<StreamState, Entry>();
   readonly #awake = new Set<Entry>();
   readonly #sleeping = new WakeTimers<Entry>();
-  /** The lines and the side lanes, by endpoint. */
+  /** The waitlists and the side lanes, by endpoint. */
   readonly #waitlists = new Map<string, { readonly address: EndpointAddress; readonly wakes: WakeTimers<Entry> }>();
   readonly #lanes = new Map<string, Lane>();
   #nextOrder = 0;
@@ -76,7 +76,9 @@ export class ActiveStreams {
     this.#awake.add(entry);
   }
 
-  /** Lets an awake stream sleep until `untilMs`. With an `address`, it sleeps on until that endpoint can take a request. */
+  /**
+   * Puts an awake stream to sleep until `untilMs`. With an `address`, it keeps sleeping until that endpoint can take a request.
+   */
   sleep(stream: StreamState, untilMs: number, address?: EndpointAddress): void {
     const entry = this.#entries.get(stream);
     if (entry === undefined || !this.#awake.delete(entry)) return;
@@ -86,7 +88,7 @@ export class ActiveStreams {
     wakes.replace(entry, untilMs);
   }
 
-  /** The streams to visit now, in the order in which they were added. `getLane` gives a stream's side lane, or null. */
+  /** The streams to visit now, in the order in which they were added. `getLane` returns a stream's side lane, or null. */
   takeDue(now: number, getLane: (stream: StreamState) => EndpointAddress | null): readonly StreamState[] {
     for (const { stream } of this.#sleeping.listDue(now)) this.wake(stream);
     for (const entry of this.#awake) this.#changeLane(entry, getLane(entry.stream));

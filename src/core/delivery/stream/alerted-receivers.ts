@@ -7,32 +7,32 @@ import { type Rule, getRuleAuthor } from "../../notification/rule.ts";
 import { type Change, changeStream } from "./change.ts";
 import type { StreamQueue } from "./queue.ts";
 
-/** The room that a full queue leaves for these records in a Delivery. Beyond it, a further receiver is not remembered. */
+/** The space that a full queue leaves for these records in a Delivery. A receiver that would exceed it is not recorded. */
 const alertedBytesMax = 16_384;
 
 /**
- * A webhook's receiver, as the way to make its rule again after the configuration has changed (core/state/previous-rule.ts). All
- * written fields are checked again before they are used.
+ * A webhook's receiver, with what is needed to rebuild its rule after the configuration has changed (core/state/previous-rule.ts).
+ * All configured fields are validated again before they are used.
  */
 export interface AlertedReceiver {
-  /** What each override wrote for the destination, the highest level first. */
+  /** Each override's spec for the destination, the highest level first. */
   readonly overrides: readonly { readonly name: string; readonly written: { readonly webhook?: unknown } }[];
-  /** Set if the first override has added the destination, so no default lies above it. */
+  /** Set if the first override added the destination, so there is no default above it. */
   readonly isAdded?: true | undefined;
   /** Set for a cluster, whose stream has no target of its own. */
   readonly target?: string | undefined;
-  /** `Rule.pager`. It is left out for a ClusterNotification in a tenant's namespace, because a tenant may read its Deliveries. */
+  /** `Rule.pager`. It is omitted for a ClusterNotification in a tenant's namespace, because a tenant may read its Deliveries. */
   readonly pager?: object | undefined;
-  /** With `pager`: the hash of the secret values that it has got. A cleanup stream has it only for `Rule.secretsHash`. */
+  /** With `pager`: the hash of the secret values that were sent to it. A cleanup stream has it only for `Rule.secretsHash`. */
   readonly secretsHash?: string | undefined;
-  /** Set if the receiver is no pager, so that nobody was paged there. */
+  /** Set if the receiver is not a pager, so nobody was paged there. */
   readonly isMessageOnly?: true | undefined;
   readonly thread?: WebhookThread | undefined;
 }
 
 export interface AlertedReceivers {
   /**
-   * The receivers that may have a failure, and have not got its end or a copy of it. No two have the same
+   * The receivers that may have received a failure, but neither its resolve nor a copy of that. No two have the same
    * `getAlertedReceiverKey`.
    */
   readonly alerted?: readonly AlertedReceiver[] | undefined;
@@ -56,13 +56,16 @@ export function buildAlertedReceiver(
   };
 }
 
-/** The overrides and the target that have made the request. They stay the same if one of them is edited. */
+/** Identifies the overrides and the target that produced the request. The key stays the same if one of them is edited. */
 export function getReceiverLevelsKey({ overrides, target }: AlertedReceiver): string {
   const names = overrides.flatMap((it) => (it.written.webhook === undefined ? [] : it.name)).join(",");
   return target ? `${names}/${target}` : names;
 }
 
-/** Only a pager gets another key by an edit. A chat or a program has no alert to resolve, so its former address gets nothing. */
+/**
+ * An edit changes the key only for a pager. A chat or a program has no alert to resolve, so nothing is sent to its previous
+ * address.
+ */
 export function getAlertedReceiverKey(receiver: AlertedReceiver): string {
   return getReceiverLevelsKey(receiver) + (receiver.pager === undefined ? "" : `#${toShortHash(JSON.stringify(receiver.pager))}`);
 }
@@ -75,12 +78,12 @@ export function addAlertedReceiver(stream: AlertedReceivers, receiver: AlertedRe
   if (Buffer.byteLength(JSON.stringify(alerted)) <= alertedBytesMax) change(stream, { alerted });
 }
 
-/** Forgets all receivers but those in `kept`. */
+/** Removes all receivers except those in `kept`. */
 export function clearAlertedReceivers(stream: AlertedReceivers, kept: readonly AlertedReceiver[] = []): void {
   if (stream.alerted !== undefined) change(stream, { alerted: kept.length === 0 ? undefined : kept });
 }
 
-/** True if the message ends a failure, or a cluster's silence. */
+/** True if the message resolves a failure or an offline cluster. */
 export function isResolveMessage(message: Message | undefined): boolean {
   return message?.endsFailure === true || message?.event === "ClusterOnline" || message?.event === "ClusterRemoved";
 }

@@ -11,7 +11,7 @@ export interface StreamAttachment {
   readonly repo: string;
   /** The GitRepo's last name as an app. The labels and GitRepos that decide the name may be gone before the last message. */
   readonly app?: AppName | undefined;
-  /** The GitRepos of the group, if the stream is about a group. Known once one of them was judged. */
+  /** The GitRepos of the group, if the stream is about a group. Set once one of them has been evaluated. */
   readonly memberUids: readonly string[];
   /**
    * The group's newest commit, and the GitRepos that had it (at most `limits.storedMembersMax`). If all of these are gone, the
@@ -55,7 +55,7 @@ export function setOrphanRule(stream: StreamAttachment, rule: Rule | null): void
   change(stream, { rule });
 }
 
-/** Sets the account that closes the stream's marks. The rule is cleared, because it names the former account. */
+/** Sets the account that closes the stream's marks. The rule is cleared, because it refers to the previous account. */
 export function replaceStreamAccount(stream: StreamAttachment, account: StreamAttachment["account"]): void {
   change(stream, { account, rule: null });
 }

@@ -16,7 +16,7 @@ function wholeMs({ failures, minMs, maxMs }: { failures: number; minMs: number; 
   return Math.min(whole, maxMs);
 }
 
-describe("backoffMs", () => {
+describe("computeBackoffMs", () => {
   test("is between half of and the whole of a pause that doubles, at most maxMs, however often it failed", () => {
     fc.assert(
       fc.property(waits, (wait) => {
@@ -28,7 +28,7 @@ describe("backoffMs", () => {
     );
   });
 
-  test("is the same for the same waiter, and spreads different ones over the whole span", () => {
+  test("is the same for the same seed, and spreads different ones over the whole range", () => {
     const wait = { failures: 4, minMs: 1_000, maxMs: 900_000 };
     const pauses = Array.from({ length: 1_000 }, (_, index) => computeBackoffMs(wait.failures, `stream ${index}`, wait));
     expect(pauses).toEqual(Array.from({ length: 1_000 }, (_, index) => computeBackoffMs(wait.failures, `stream ${index}`, wait)));

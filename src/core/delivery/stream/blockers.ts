@@ -1,6 +1,6 @@
 import { type Change, changeStream } from "./change.ts";
 
-/** Why a stream does not report. Each obstacle is found again when the stream is judged. */
+/** Why a stream does not report. Each blocker is detected again whenever the stream is evaluated. */
 export interface ReportBlockers {
   /** The error from the last evaluation of the rule's `when`, or "". */
   readonly conditionError: string;
@@ -9,8 +9,8 @@ export interface ReportBlockers {
   /** When the stream began to wait for the order of commits; Infinity if it does not wait. A webhook waits at most `maxHold`. */
   readonly awaitsGitSinceMs: number;
   /**
-   * The comparison of commits for which a webhook last stopped waiting. While it has no answer, the git host's outage is taken to
-   * last, and later commits wait only briefly (reports/git-deadline.ts).
+   * The comparison of commits for which a webhook last stopped waiting. Until it has a result, the git host is assumed to be
+   * still down, and later commits wait only briefly (reports/git-deadline.ts).
    */
   readonly guessed?: { readonly base: string; readonly head: string } | undefined;
   /** When the stream began to wait for pull requests or other details; Infinity if it does not. A new commit keeps the time. */
@@ -21,7 +21,9 @@ export interface ReportBlockers {
 
 const change: Change<ReportBlockers> = changeStream;
 
-/** Notes that the stream waits for git history. A wait that has begun keeps its start, or its deadline would never come. */
+/**
+ * Records that the stream waits for git history. An existing wait keeps its start time, or its deadline would never be reached.
+ */
 export function startWaitingForGit(stream: ReportBlockers, now: number): void {
   change(stream, { awaitsGitSinceMs: Math.min(stream.awaitsGitSinceMs, now) });
 }
@@ -47,7 +49,7 @@ export function stopWaitingForHost(stream: ReportBlockers): void {
   change(stream, { awaitsGitSinceMs: Infinity, awaitsDetailsSinceMs: Infinity });
 }
 
-/** True while the stream waits for any answer of the git host. */
+/** True while the stream waits for any response from the git host. */
 export function isWaitingForHost({ awaitsGitSinceMs, awaitsDetailsSinceMs }: ReportBlockers): boolean {
   return awaitsGitSinceMs !== Infinity || awaitsDetailsSinceMs !== Infinity;
 }

@@ -8,7 +8,9 @@ export function toCleanupIdentity(identity: StreamIdentity, location: string): S
   return { ...identity, subject: `${marksCleanupPrefix}${location}` };
 }
 
-/** The identity of the cleanup stream that ends this stream's alert at a former receiver, whose key has no ":". */
+/**
+ * The identity of the cleanup stream that resolves this stream's alert at a previous receiver. `receiver` must not contain ":".
+ */
 export function toAlertCleanupIdentity(identity: StreamIdentity, receiver: string): StreamIdentity {
   return { ...identity, subject: `${alertCleanupPrefix}${receiver}${identity.subject === "" ? "" : `:${identity.subject}`}` };
 }

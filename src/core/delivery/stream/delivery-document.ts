@@ -18,7 +18,7 @@ export interface DeliverySpec {
   readonly part: number;
   readonly pending: number;
   readonly failing: number;
-  /** Messages that were given up: tried for too long, or fallen off a full queue. */
+  /** The number of messages that were abandoned: retried for too long, or dropped from a full queue. */
   readonly abandoned: number;
   readonly streamCount: number;
   /** ISO 8601; "" if nothing was sent. */

@@ -7,7 +7,7 @@ import type { StreamState } from "./stream.ts";
  * 10 ms; etcd's own limit is 1.5 MB.
  */
 export const deliveryBytesMax = 81_920;
-/** An acknowledgement that no other write carries is written after this quiet time. */
+/** An acknowledgement that is not included in another write is written after this delay. */
 export const acknowledgementFlushMs = 1_000;
 /** The longest delay of a write for commits that changed nothing, and for a history, which ignores a repeated message. */
 export const lazyFlushMs = 3_600_000;
@@ -23,7 +23,7 @@ export interface Delivery extends DeliveryGroup {
   readonly name: string;
   /** The number of the Delivery within its group, from 1. The name ends with it. */
   readonly part: number;
-  /** The order in which this process made or loaded its Deliveries. If two are due at once, the older is written first. */
+  /** The order in which this process created or loaded its Deliveries. If two are due at once, the older is written first. */
   readonly order: number;
   readonly streams: Map<string, StreamState>;
   /** The time of the unsaved change that is due first; Infinity if the Delivery is clean. */

@@ -30,9 +30,9 @@ export interface Send extends MessageRef {
   readonly verify: boolean;
   /** True if a pending status at the receiver is not overwritten with another one, because only its wording may differ. */
   readonly keepsPending?: boolean;
-  /** Set if `message` is made of the stored messages of several streams. The one answer counts for them all. */
+  /** Set if `message` is joined from the stored messages of several streams. The single response counts for all of them. */
   readonly parts?: readonly MessageRef[];
-  /** What the last delivered message left for follow-ups. */
+  /** The thread that the last delivered message created for follow-ups. */
   readonly thread?: WebhookThread;
   /** For a webhook with `perCommit`: the commits that the receiver may show as pending. */
   readonly pendingCommits?: readonly string[];
@@ -57,7 +57,7 @@ export type DeliveryNote =
       readonly outcome: "taken" | "awaited" | "forced" | "unread";
       readonly reason: string;
     }
-  /** Judging a GitRepo threw an error, so nothing new is reported about it. `reason` is the stack. */
+  /** Evaluating a GitRepo threw an error, so nothing new is reported about it. `reason` is the stack. */
   | { readonly kind: "defect"; readonly gitRepo: string; readonly reason: string }
   /** `failures`: the number of writes of this Delivery that failed in a row, up to this write. */
   | { readonly kind: "saved"; readonly delivery: string; readonly failures: number }

@@ -25,7 +25,7 @@ test.each([
   ["https://hooks.example.com:8443/{{commit}}", "host https://hooks.example.com:8443"],
   ["http://hooks.example.com?c={{commit}}", "host http://hooks.example.com"],
   ["https://hooks.example.com", "host https://hooks.example.com"],
-])("a webhook's endpoint is its URL as written, and its host is shared: %s", (url, host) => {
+])("a webhook's endpoint is its configured URL, and its host is shared: %s", (url, host) => {
   expect(addressOfWebhook({ url })).toMatchObject({ endpoint: `webhook ${url}`, host });
 });
 
@@ -50,7 +50,7 @@ test("each token at one URL has its own pauses and failures, and all share the h
   expect([new Set(all.map((it) => it.endpoint)).size, new Set(all.map((it) => it.host)).size]).toEqual([4, 1]);
 });
 
-test("a tenant's webhooks take neither pauses nor places from the platform's, whatever their URLs", () => {
+test("a tenant's webhooks share neither pauses nor request slots with the platform's, whatever their URLs", () => {
   const ofTenant = (url: string) =>
     getRuleAddress(sampleRule("webhook", { config: { ...sampleWebhook, url }, owner: "team-a" }), "");
   const endpoints = new Endpoints();
@@ -87,7 +87,7 @@ test("a short outage causes a short pause, however many messages were in flight"
   expect(endpoints.getAvailableMs(address)).toBeLessThanOrEqual(2 * limits.retryMinMs);
 });
 
-test("a failing endpoint that is never used again is eventually forgotten", () => {
+test("a failing endpoint that is never used again is eventually evicted", () => {
   const endpoints = new Endpoints();
   const of = (index: number) => ({
     endpoint: String(index),
@@ -128,7 +128,7 @@ const failures = new Set<AnswerKind>(["failed", "lost"]);
 
 const times = fc.constantFrom(1, 1, 10, 100);
 
-/** An event at one of the endpoints: requests leave while there is room, answers come, or time passes. */
+/** An event at one of the endpoints: requests are sent while there is capacity, responses arrive, or time passes. */
 const happening = fc.record({
   at: fc.nat({ max: 2 }),
   what: fc.oneof(

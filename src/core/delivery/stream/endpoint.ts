@@ -11,21 +11,23 @@ import { isOnHost, isWebhook } from "../../destination/kinds.ts";
 /** The limit of concurrent requests to a URL in a Secret. Its host is unknown, so several such URLs may share one host. */
 export const unknownHostInFlightMax = 16;
 /**
- * An endpoint may have this many requests in flight for each free place at its host. A hanging endpoint takes 48 of 64, and
- * three hanging endpoints still leave room for a fourth.
+ * An endpoint may have this many requests in flight for each free slot at its host. A hanging endpoint takes 48 of 64, and three
+ * hanging endpoints still leave room for a fourth.
  */
 const requestsPerFreeSlot = 3;
 /** Failures in a row after which an endpoint gets one probe at a time. */
 export const breakerFailures = 5;
 /** An endpoint's longest pause after a failed probe. A failed message also waits for its own backoff. */
 export const breakerPauseMaxMs = 60_000;
-/** Endpoints whose failures are remembered: some 300 bytes each. One that is forgotten gets `breakerFailures` more tries. */
+/**
+ * The most endpoints whose failures are tracked, at some 300 bytes each. An evicted endpoint gets `breakerFailures` more tries.
+ */
 export const endpointsMax = 10_000;
 
 /**
  * The address of a message. Failures are counted per **endpoint**, concurrent requests per **host**.
  *
- * A webhook's endpoint is its URL as written with its credentials, and many endpoints may share a host. A tenant that owns a
+ * A webhook's endpoint is its configured URL with its credentials, and many endpoints may share a host. A tenant that owns a
  * webhook (`Rule.owner`) gets a separate endpoint and host. On a git host, each pair of repository owner and account is a
  * separate endpoint and host, because each installation and each token has its own rate limits.
  */
@@ -41,9 +43,9 @@ export interface EndpointAddress {
 }
 
 /**
- * The address of a rule's messages about `repo`. Pass `isUnchanged` for a message that says "No changes". On a git host such
- * messages have separate endpoints, the **side lanes**: one for comments and one for the rest. A host gets one write a second, so
- * each message in flight delays the next outcome.
+ * The address of a rule's messages about `repo`. Pass `isUnchanged` for a "No changes" message. On a git host such messages have
+ * separate endpoints, the **side lanes**: one for comments and one for the rest. A host gets one write a second, so each message
+ * in flight delays the next outcome.
  */
 export function getRuleAddress(rule: Rule, repo: string, { isUnchanged = false } = {}): EndpointAddress {
   const { config } = rule;
@@ -54,7 +56,7 @@ export function getRuleAddress(rule: Rule, repo: string, { isUnchanged = false }
   return { ...address, endpoint: `${address.endpoint} unchanged ${lane}`, isSideLane: true };
 }
 
-/** Histories are written to the API server, which also has to answer the writes of Deliveries and the Lease. */
+/** Histories are written to the API server, which also has to serve the writes of Deliveries and the Lease. */
 const apiServerAddress: EndpointAddress = { endpoint: "history", host: "Kubernetes", hostInFlightMax: 8, repository: "" };
 
 function getGitHostAddress({ account }: Rule, repo: string): EndpointAddress {
@@ -96,13 +98,12 @@ function formatSecretReference({ namespace, name, key }: SecretReference): strin
 
 /**
  * An endpoint is **open** while requests succeed. After `breakerFailures` failures in a row it is **probing**: it gets one
- * request at a time, with a doubling pause, until it answers. `pausedUntilMs` is the end of that pause, or the time that the
- * endpoint asked for (Retry-After, a rate limit).
+ * request at a time, with a doubling pause, until it responds. `pausedUntilMs` is the end of that pause, or the time that the
+ * endpoint requested (Retry-After, a rate limit).
  */
 interface Endpoint {
   inFlight: number;
   failures: number;
-  /** `failures` by repository. */
   readonly failuresByRepository: Map<string, number>;
   pausedUntilMs: number;
   throttle: EndpointThrottle | null;
@@ -121,7 +122,7 @@ interface PauseReason {
  * its limit of concurrent requests. No endpoint may use the whole limit, or a slow one would block the others.
  */
 export class Endpoints {
-  /** By name, the most recently tried last. No entry means no request in flight, no failure and no pause. */
+  /** The most recently tried endpoint is last. No entry means no request in flight, no failure and no pause. */
   readonly #byName = new Map<string, Endpoint>();
   /** The number of requests in flight, by host. */
   readonly #inFlight = new Map<string, number>();
@@ -130,7 +131,7 @@ export class Endpoints {
     return this.#byName.size;
   }
 
-  /** The earliest time for another request; Infinity if an answer must come first. Runs per waiting endpoint in every step. */
+  /** The earliest time for another request; Infinity if a response must come first. Runs per waiting endpoint in every step. */
   getAvailableMs({ endpoint, host, hostInFlightMax, isSideLane }: EndpointAddress): number {
     const freeSlots = hostInFlightMax - (this.#inFlight.get(host) ?? 0);
     if (freeSlots <= 0) return Infinity;
@@ -198,7 +199,7 @@ function isProbing({ failures }: Endpoint): boolean {
   return failures >= breakerFailures;
 }
 
-/** Updates the endpoint's pace, failure count and pause from the outcome of one request. */
+/** Updates the endpoint's throttle, failure count and pause from the outcome of one request. */
 function applyOutcome(
   tracked: Endpoint,
   { address, outcome }: { address: EndpointAddress; outcome: SendOutcome },

@@ -21,17 +21,18 @@ export function isUnsettledEvent(event: ReceiverPosition["event"]): boolean {
 }
 
 /**
- * True if the rollout's phase is news to a receiver at the position `position`.
+ * True if the rollout's phase must be reported to a receiver at `position`.
  *
- * | last reported               | the rollout is deploying | ready | failed |
- * |-----------------------------|--------------------------|-------|--------|
- * | another commit              | news                     | news  | news   |
- * | Deploying, or it may be any | -                        | news  | news   |
- * | Ready, RolledBack           | -                        | -     | news   |
- * | Failed, Degraded            | -                        | news  | -      |
- * | Removed (it was closed)     | news                     | news  | news   |
+ * | last reported               | the rollout is deploying | ready  | failed |
+ * |-----------------------------|--------------------------|--------|--------|
+ * | another commit              | report                   | report | report |
+ * | Deploying, or it may be any | -                        | report | report |
+ * | Ready, RolledBack           | -                        | -      | report |
+ * | Failed, Degraded            | -                        | report | -      |
+ * | Removed (it was closed)     | report                   | report | report |
  *
- * So a new attempt (forceSync, a changed spec) at a deployed commit is news only if it fails; at a failed one, if it succeeds.
+ * So a new attempt (forceSync, a changed spec) at a deployed commit is reported only if it fails, and at a failed commit only if
+ * it succeeds.
  */
 export function isPhaseUnreported({ phase, key }: Rollout, position: ReceiverPosition): boolean {
   if (position.commit !== key.commit || position.event === "GitRepoRemoved") return true;

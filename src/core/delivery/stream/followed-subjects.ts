@@ -1,7 +1,7 @@
 import type { Rule } from "../../notification/rule.ts";
 
-// A comment can also follow the pull request of a preview, or the source repository of an application. Each has a separate stream
-// beside the GitRepo's stream, with another `subject`.
+// A comment can also follow the pull request of a preview, or the source repository of an application. Each has its own stream in
+// addition to the GitRepo's stream, with a different `subject`.
 
 /** An entry of `pullRequestComment.sources`. */
 export interface CommentSource {

@@ -18,7 +18,7 @@ export function closeQueueGap(dropped: Message, behind: readonly Message[]): rea
   );
 }
 
-/** The next success ends the failure that the dropped message would have ended. */
+/** The next success resolves the failure that the dropped message would have resolved. */
 function transferResolve(behind: readonly Message[]): readonly Message[] {
   const success = behind.find(({ event }) => isDeployedEvent(event));
   return behind.map((it) => (it === success ? { ...it, endsFailure: true } : it));
@@ -43,7 +43,7 @@ function transferPullRequests({ commit, pullRequests }: Message, behind: readonl
   });
 }
 
-/** Passes the dropped message's states of pull requests to the next message with news of the ledger. Newer states win. */
+/** Passes the dropped message's pull request states to the next message that has a ledger update. Newer states win. */
 function transferPullRequestStates(dropped: Message, behind: readonly Message[]): readonly Message[] {
   const successor = behind.find((it) => it.ledgerVersion !== undefined);
   if (successor === undefined) return behind;

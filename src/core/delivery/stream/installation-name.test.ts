@@ -34,7 +34,7 @@ describe.each(["latest", "every"] as const)("a webhook with order: %s, whose ins
     return { player, rule, send, deliver, restartAs };
   }
 
-  test("goes on with its sequence, under the new name", () => {
+  test("continues its sequence under the new name", () => {
     const { deliver, restartAs } = story();
     const before = deliver("a", "ready");
     expect(bodyOf(before)).not.toContain("installation");
@@ -59,7 +59,7 @@ describe.each(["latest", "every"] as const)("a webhook with order: %s, whose ins
     expect([again.message.id, bodyOf(again)]).toEqual([first.message.id, bodyOf(first)]);
   });
 
-  test("ends each failure under the name that it began with", () => {
+  test("resolves each failure under the name that it began with", () => {
     const { deliver, restartAs } = story();
     const told = [deliver("a", "failed")];
     restartAs("prod");

@@ -11,7 +11,7 @@ function look(journal: Journal, commit: string, phase: RolloutPhase, seenCommits
 
 const textOf = ({ commits, runs }: Journal) => [...commits.map((it) => `${it.commit} ${it.outcome}`), `runs ${runs}`].join(", ");
 
-test("each commit has one turn, the current commit is last, and its outcome stays during a new attempt", () => {
+test("each commit is listed once, the current commit is last, and its outcome stays during a new attempt", () => {
   let journal = emptyJournal;
   const histories = (["a ready", "b deploying", "b ready", "b deploying", "b failed", "a deploying", "a ready"] as const).map(
     (it) => {
@@ -31,13 +31,13 @@ test("each commit has one turn, the current commit is last, and its outcome stay
   ]);
 });
 
-test("an observation without changes returns the same journal, so nothing is stored or asked again", () => {
+test("an observation without changes returns the same journal, so nothing is stored or queried again", () => {
   const journal = look(emptyJournal, "a", "ready");
   expect(look(journal, "a", "ready")).toBe(journal);
   expect(look(journal, "a", "deploying")).toBe(journal);
 });
 
-test("commits that show an outcome are forgotten first, then the oldest waiting ones, never the running one", () => {
+test("commits that show an outcome are dropped first, then the oldest waiting ones, never the running one", () => {
   let journal = look(emptyJournal, "a", "ready");
   for (const commit of ["b", "c", "d", "e", "f"]) {
     journal = markShownStatesUnknown(look(journal, commit, "deploying"), commit, { mayLeavePending: true, commitResults: [] });

@@ -6,15 +6,15 @@ import { toAttemptId } from "./receiver-position.ts";
 import type { LastRun } from "./last-run.ts";
 
 /**
- * The commits that Fleet was seen to deploy (the **turns**), and the state that the receiver shows for each.
- * reports/commits/results.ts derives the final states of replaced commits from the journal.
+ * The commits that Fleet was seen to deploy, and the state that the receiver shows for each. reports/commits/commit-results.ts
+ * derives the final states of replaced commits from the journal.
  */
 export interface Journal {
   /** Oldest first, each commit once: a commit that returns moves to the end. The last is Fleet's current commit. */
   readonly commits: readonly SeenCommit[];
   /** The commit that was last seen ready; "" if none was since the GitRepo was created. */
   readonly runs: string;
-  /** The attempt (`toAttemptId`) that was ready. If it fails later, a receiver that knows it as ready sees a degradation. */
+  /** The attempt (`toAttemptId`) that was ready. If it fails later, a receiver that shows it as ready gets a degradation. */
   readonly attempt: string;
   /** The time when that attempt was first seen ready; 0 if it was already ready at first sight. */
   readonly readyMs: number;
@@ -28,7 +28,7 @@ export interface Journal {
 
 export interface SeenCommit {
   readonly commit: string;
-  /** The observed result. ill: the commit ran, and has failed since. */
+  /** The observed result. "degraded": the commit ran, and has failed since. */
   readonly outcome: "open" | "ran" | "degraded" | "failed";
   /**
    * What the receiver shows for the commit. "": no message was ever intended · unknown: a message may have arrived · ended: the
@@ -39,19 +39,22 @@ export interface SeenCommit {
   readonly change?: "some" | "none" | undefined;
   /** See `Rollout.mayHaveComeEarlier`. */
   readonly mayHaveComeEarlier?: true | undefined;
-  /** Set if a bundle had trouble that began with this commit (`BundleProblem`). Cleared when the commit runs. */
+  /** Set if a bundle had a problem that began with this commit (`BundleProblem`). Cleared when the commit runs. */
   readonly hadProblem?: true | undefined;
   /** Set if the commit's success ended a failure of this commit or of an earlier commit. */
   readonly isRecovery?: true | undefined;
-  /** Set if the rule did not ask for the commit's outcome. The stream goes on as if it had been sent. */
+  /** Set if the rule does not report the commit's outcome. The stream continues as if it had been sent. */
   readonly isSkipped?: true | undefined;
-  /** Set on one commit at most, from which no earlier turn descends (reports/commits/tip.ts). Cleared if the commit returns. */
+  /**
+   * Set on at most one commit, from which no earlier commit in the journal descends (reports/commits/tip.ts). Cleared if the
+   * commit returns.
+   */
   readonly isTip?: true | undefined;
 }
 
-/** Commits remembered by a stream that marks commits, waiting ones included. */
+/** The most commits in the journal of a stream that marks commits, including waiting ones. */
 export const seenCommitsMax = 100;
-/** Commits remembered by a stream that marks no commits. They are few, because a webhook's queue may fill most of a Delivery. */
+/** The same limit for a stream that marks no commits. It is low, because a webhook's queue may fill most of a Delivery. */
 export const unmarkedSeenCommitsMax = 8;
 
 export const emptyJournal: Journal = { commits: [], runs: "", attempt: "", readyMs: 0 };
@@ -60,7 +63,7 @@ const outcomes = { deploying: "open", ready: "ran", failed: "failed" } as const;
 
 interface ObserveOptions {
   readonly seenCommitsMax: number;
-  /** `Ledger.commit`. It lags behind while the git host gives no answer. */
+  /** `Ledger.commit`. It lags behind while the git host does not respond. */
   readonly ledgerCommit?: string;
   readonly now: number;
 }
@@ -93,7 +96,10 @@ export function observeRollout(
   };
 }
 
-/** A new turn for the rollout's commit. A commit that returns keeps `shows`, and `change` if no outcome was reported since. */
+/**
+ * Creates the record for the rollout's commit. A commit that returns keeps `shows`, and also `change` if no outcome was reported
+ * since.
+ */
 function createSeenCommit({ key: { commit }, mayHaveComeEarlier }: Rollout, commits: readonly SeenCommit[]): SeenCommit {
   const index = commits.findIndex((it) => it.commit === commit);
   const { shows = "", change } = commits[index] ?? {};
@@ -130,8 +136,8 @@ function updateSeenCommit(seenCommit: SeenCommit, rollout: Rollout, commits: rea
 }
 
 /**
- * Whether the rollout's commit changed the GitRepo; undefined if that is not known yet. `Rollout.changed` alone cannot say,
- * because it is also false while Fleet has not yet handed the commit to the clusters.
+ * Whether the rollout's commit changed the GitRepo; undefined if that is not known yet. `Rollout.changed` alone is not enough,
+ * because it is also false while Fleet has not yet passed the commit to the clusters.
  */
 function detectChange(rollout: Rollout, commits: readonly SeenCommit[]): SeenCommit["change"] {
   // An inherited change belongs to an earlier commit, unless the stream has not seen that commit.
@@ -139,12 +145,12 @@ function detectChange(rollout: Rollout, commits: readonly SeenCommit[]): SeenCom
     return rollout.applied && rollout.waitingFor.every(({ code }) => code !== "BundleCommit" && code !== "BundleNotObserved")
       ? "none"
       : undefined;
-  // The author of a repair waits for its outcome in every target, also where an unhealthy app keeps the rollout from succeeding.
+  // The author of a fix waits for its outcome in every target, even where an unhealthy app keeps the rollout from succeeding.
   if (rollout.changed || (rollout.applied && rollout.followsFailedJob === true)) return "some";
   return rollout.phase === "ready" || rollout.failure?.kind === "cluster" || isAlreadySettled(rollout) ? "none" : undefined;
 }
 
-/** True if the last outcome among `commits` is a failure. */
+/** True if the last outcome among the commits is a failure. */
 function isFailing(commits: readonly SeenCommit[]): boolean {
   return (commits.findLast((it) => it.outcome !== "open")?.outcome ?? "ran") !== "ran";
 }
@@ -164,7 +170,10 @@ function isQuiet({ shows, change, outcome, isRecovery }: SeenCommit): boolean {
   return outcome === "open" || (outcome === "ran" && change === "none");
 }
 
-/** Records that the rule did not ask for the current commit's outcome. A degradation says nothing about the success before it. */
+/**
+ * Records that the rule does not report the current commit's outcome. A skipped degradation is not recorded, because the success
+ * before it may have been reported.
+ */
 export function markOutcomeSkipped(journal: Journal): Journal {
   const seenCommit = journal.commits.at(-1);
   if (seenCommit === undefined || seenCommit.isSkipped === true || seenCommit.outcome === "degraded") return journal;
@@ -175,12 +184,11 @@ export function isSkippedSuccess(seenCommit: SeenCommit | undefined): boolean {
   return seenCommit?.isSkipped === true && hasCommitRun(seenCommit);
 }
 
-/** True if the commit's outcome was delivered or left out. */
 export function isDeliveredOrSkipped({ shows, isSkipped }: SeenCommit): boolean {
   return shows === "ended" || isSkipped === true;
 }
 
-/** Records that every cluster runs `commit`, although another commit replaced it before it was judged ready. */
+/** Records that every cluster runs `commit`, although another commit replaced it before it was evaluated as ready. */
 function markCommitRunning(journal: Journal, commit: string, now: number): Journal {
   const { commits, runs } = journal;
   const isUnrecorded = runs !== commit && commits.some((it) => it.commit === commit);
@@ -196,7 +204,7 @@ function mergeOutcome(before: SeenCommit["outcome"], seen: "open" | "ran" | "fai
 }
 
 /**
- * Trims the turns to `commitsMax`, oldest first. It drops unreported, unchanged commits that have the same outcome as the next
+ * Trims the list to `commitsMax`, oldest first. It drops unreported, unchanged commits that have the same outcome as the next
  * commit, then closed commits, then open ones. The current commit stays, and so do the running commit and the ledger's (`kept`).
  */
 function trimCommits(
@@ -244,7 +252,7 @@ export function listOpenCommits({ commits }: Journal): readonly SeenCommit[] {
   return commits.filter(isCommitOpen);
 }
 
-/** The commits whose marks are written again after a crash. A failed commit is left out, because its failed mark would stay. */
+/** The commits whose marks are written again after a crash. A failed commit is excluded, because its failed mark would stay. */
 export function listRewritableCommits(journal: Journal): readonly string[] {
   return listOpenCommits(journal).flatMap((it) => (it.outcome === "failed" ? [] : it.commit));
 }
@@ -270,14 +278,14 @@ export function findPreviouslyRunCommit({ commits, runs }: Journal, commit: stri
 }
 
 /**
- * True if the commit's mark says that its change did not run, although later commits contain the commit. Only a new state in the
+ * True if the commit's mark shows that its change did not run, although later commits contain the commit. Only a new state in the
  * ledger can replace such a mark.
  */
 export function showsNotDeployed({ shows }: SeenCommit): boolean {
   return shows === "reverted" || shows === "replaced" || shows === "unconfirmed";
 }
 
-/** The turns after the last replaced commit that ran, without the current commit. */
+/** The commits after the last replaced commit that ran, without the current commit. */
 export function listCommitsSinceLastRun(commits: readonly SeenCommit[]): readonly SeenCommit[] {
   const replaced = commits.slice(0, -1);
   return replaced.slice(replaced.findLastIndex(hasCommitRun) + 1);

@@ -2,7 +2,7 @@ import type { RolloutChanges } from "../../verdict/bundles/bundle-changes.ts";
 import type { BundleFacts } from "../../verdict/rollout.ts";
 
 /**
- * What a journal keeps about the running commit (`Journal.runs`), to say what that commit changed and what the next commit
+ * What a journal keeps about the running commit (`Journal.runs`), to compute what that commit changed and what the next commit
  * changes (reports/changes/since-last-run.ts).
  */
 export interface LastRun {

@@ -6,7 +6,7 @@ import { type Change, changeStream } from "./change.ts";
 /** What a stream has seen Fleet do with the commits of one repository, whether or not it was reported. */
 export interface ObservedState {
   /**
-   * The first commit seen in progress, or "". Once it is set, outcomes are news even if nothing was reported yet
+   * The first commit seen in progress, or "". Once it is set, outcomes are reported even if nothing was reported before
    * (docs/reference/guarantees-in-detail.md#discovery).
    */
   readonly origin: string;
@@ -21,7 +21,7 @@ export interface ObservedState {
 
 const change: Change<ObservedState> = changeStream;
 
-/** Sets `origin`, so that outcomes are news although the stream has reported nothing yet. */
+/** Sets `origin`, so that outcomes are reported although the stream has reported nothing yet. */
 export function setStreamOrigin(stream: ObservedState, commit: string): void {
   change(stream, { origin: commit });
 }
@@ -42,7 +42,10 @@ export function recordGate(stream: ObservedState, gate: ObservedState["gate"]): 
   change(stream, { gate });
 }
 
-/** Forgets the former repository. `commit` is the first commit seen in the new repository, and its outcome is news. */
+/**
+ * Drops the state of the previous repository. `commit` is the first commit seen in the new repository, and its outcome will be
+ * reported.
+ */
 export function observeRepository(stream: ObservedState, commit: string): void {
   change(stream, { origin: commit, journal: emptyJournal, ledger: emptyLedger, rolloutMemory: "" });
 }

@@ -2,15 +2,14 @@ import type { WebhookThread } from "../../message/webhook/webhook-thread.ts";
 
 /**
  * The result of one try to send a message. sending/send-result.ts decides the next step.
- *
  * - delivered: the receiver has it. `remark` is set if it can never be shown: a locked conversation, a commit that is gone.
  *   `thread` is set if later messages follow up on it.
  * - retry: it did not arrive. Retry from `notBeforeMs` (0: use the stream's backoff). The whole endpoint pauses until
- *   `endpointUntilMs` (a rate limit, Retry-After). `endpoint` is set if the endpoint is not at fault: it answered and only this
- *   message failed, or it was not called.
- * - park: a retry cannot help (400, 401, 404, 410, 422, a missing Secret). Wait for a change, or for minutes (send-result.ts).
- * - unknown: it may have arrived (lost answer, time-out, cut connection). Read before writing again, at the earliest 10 s after
- *   the try began, or at `settledMs` if given (the request may have waited for its turn, or been one of several).
+ *   `endpointUntilMs` (a rate limit, Retry-After). `endpoint` is set if the endpoint itself did not fail: it responded and only
+ *   this message failed, or it was not called.
+ * - park: a retry cannot help (400, 401, 404, 410, 422, a missing Secret). Wait for a change, or for some minutes.
+ * - unknown: it may have arrived (lost response, timeout, broken connection). Read before writing again, at the earliest 10 s
+ *   after the try began, or at `settledMs` if given (the request may have been queued, or been one of several).
  */
 export type SendOutcome =
   | {
@@ -18,7 +17,7 @@ export type SendOutcome =
       readonly remark?: string;
       readonly otherWriter?: OtherWriter;
       readonly thread?: WebhookThread;
-      /** For a pager: a hash of the secret values in the request. It is too short to give them away. */
+      /** For a pager: a hash of the secret values in the request. It is too short to reveal them. */
       readonly secretsHash?: string;
     }
   | {
@@ -27,7 +26,7 @@ export type SendOutcome =
       readonly notBeforeMs: number;
       readonly endpointUntilMs: number;
       readonly endpoint?: "answered" | "unasked";
-      /** A webhook's receiver said that it gets too many requests. */
+      /** A webhook's receiver responded that it gets too many requests. */
       readonly isTooFast?: true;
       /** Signalman's own hourly budget of writes does not allow this write. It may still allow a more important write. */
       readonly isOverBudget?: true;
@@ -46,7 +45,7 @@ export function isWaitOutcome(outcome: SendOutcome): boolean {
   return outcome.kind === "retry" && outcome.endpoint === "unasked" && outcome.notBeforeMs > 0;
 }
 
-/** With these codes no request was made, so they say nothing about the endpoint's health. */
+/** With these codes no request was made, so they do not affect the endpoint's health. */
 export const noRequestCodes: ReadonlySet<ParkCode> = new Set<ParkCode>([
   "SecretMissing",
   "TemplateFailed",

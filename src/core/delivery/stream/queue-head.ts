@@ -22,7 +22,7 @@ const retryAfterDowntimeMs = 3_600_000;
  */
 export type HeadPhase = "queued" | "storing" | "stored" | "sending" | "parked";
 
-/** The sending state of a queue's first message, its **front**. */
+/** The sending state of a queue's first message. */
 export interface QueueHead {
   readonly phase: HeadPhase;
   /** The earliest time to send, or to try a parked message again. */
@@ -60,10 +60,10 @@ export function newQueueHead(): QueueHead {
   };
 }
 
-/** A stream's tries to send. The functions below change the phase of the first message, or record a fact about it. */
+/** A stream's sending state. The functions below change the phase of the first message, or record a fact about it. */
 export interface SendState {
   readonly head: QueueHead;
-  /** The time when any process first prepared to send the front; 0 if none has yet. */
+  /** The time when any process first prepared to send the queue head; 0 if none has yet. */
   readonly triedSinceMs: number;
   readonly lastSentMs: number;
   readonly lastError: string;
@@ -150,7 +150,10 @@ export function waitForOtherProcess(stream: SendState & ThreadState, now: number
   replaceHead(stream, { verify: true, sentMs: now, notBeforeMs: now + getOtherProcessWaitMs(stream) });
 }
 
-/** After a long break (no process ran, or a suspension), the front is tried for `retryAfterDowntimeMs` before it is given up. */
+/**
+ * After a long break (no process ran, or a suspension), the queue head is retried for `retryAfterDowntimeMs` before it is
+ * abandoned.
+ */
 export function postponeGivingUp(stream: SendState, now: number): void {
   if (stream.triedSinceMs === 0) return;
   change(stream, { triedSinceMs: Math.max(stream.triedSinceMs, now - limits.giveUpMs + retryAfterDowntimeMs) });
@@ -166,7 +169,7 @@ export function resetHead(stream: SendState): void {
 
 /**
  * Prepares for a new first message, which inherits the pause, the failures and `verify`. A parked stream stays parked: another
- * message about the same commit fixes nothing, and `unpark` must find the stream.
+ * message about the same commit fixes nothing, and `unparkStreams` must find the stream.
  */
 export function resetHeadKeepingPause(stream: SendState): void {
   const { phase, verify, notBeforeMs, failures, parkings, parkedFor, parkedCommit } = stream.head;

@@ -16,7 +16,7 @@ export const queuedMessagesMax = 200;
 /** The largest size of one stream's queue: some 40 messages. The queue and the rest of the stream must fit into one Delivery. */
 export const queuedBytesMax = 57_344;
 
-/** A stream's messages. Their numbers grow along the queue, and a message in flight stays first until it is answered. */
+/** A stream's messages. Their numbers increase along the queue, and a message in flight stays first until its outcome arrives. */
 export interface StreamQueue {
   /** The last sequence number given to a message; 0 before the first. Numbers do not start at 1 (`takeNextSequence`). */
   readonly sequence: number;
@@ -30,16 +30,16 @@ export interface StreamQueue {
    */
   readonly unanswered: Message | null;
   /**
-   * Under `every`: the unsent, unstored messages that were queued when a former Lease holder's late write was adopted (adopt.ts),
-   * oldest first. requeue-unplaced.ts queues them again once their git relations are known. Bounded like the queue.
+   * Under `every`: the unsent, unstored messages that were queued when a previous Lease holder's late write was adopted
+   * (adopt.ts), oldest first. requeue-unplaced.ts queues them again once their git relations are known. Bounded like the queue.
    */
   readonly toRequeue: readonly Message[];
   /**
    * True if the last queued message has an old text (it is in flight, or see `isRedundant`). After its delivery the rollout is
-   * judged again, or the newer text would never be sent.
+   * reevaluated, or the newer text would never be sent.
    */
   readonly isTextOutdated: boolean;
-  /** Messages that fell off a full `every` queue or were given up. */
+  /** The number of messages that were dropped from a full `every` queue or abandoned. */
   readonly dropped: number;
 }
 
@@ -49,21 +49,21 @@ const change: Change<StreamQueue> = changeStream;
 
 export interface EnqueueResult {
   readonly kind: "enqueued" | "alreadyQueued";
-  /** Counts of messages that will never be sent: superseded under `latest`, fallen off under `every`. */
+  /** Counts of messages that will never be sent: superseded under `latest`, dropped from a full queue under `every`. */
   readonly superseded: number;
   readonly overflowed: number;
 }
 
 /**
  * Withdraws all messages that are not in flight, and returns their number. The next message inherits the retry time, the failure
- * count and `verify` (read the host before writing) of the queue's first message, its front.
+ * count and `verify` (read the host before writing) of the queue head.
  */
 export function withdrawWaitingMessages(stream: QueueOwner): number {
   if (stream.queue.length === 0) return 0;
   const keep = stream.head.phase === "sending" ? 1 : 0;
   const superseded = stream.queue.length - keep;
   const [head] = stream.queue;
-  // A front that was never sent must not overwrite an earlier `unanswered` message.
+  // A queue head that was never sent must not overwrite an earlier `unanswered` message.
   const mayBeSent = head !== undefined && head.id !== "" && stream.head.sentMs > 0;
   if (keep === 0 && getDestinationTraits(stream.destinationType).repeatsMessage && mayBeSent)
     change(stream, { unanswered: head });
@@ -72,7 +72,7 @@ export function withdrawWaitingMessages(stream: QueueOwner): number {
   return superseded;
 }
 
-/** Queues a message as the rule's `order` says; the same thing is never queued twice in a row. */
+/** Queues a message according to the rule's `order`. The same report is never queued twice in a row. */
 export function addToQueue(stream: QueueOwner, rule: Rule, message: Message): EnqueueResult {
   const isEvery = rule.order === "every";
   if (isQueuedLast(stream, rule, message))
@@ -87,7 +87,7 @@ function enqueueBehind(stream: QueueOwner, message: Message): EnqueueResult {
   return { kind: "enqueued", superseded: 0, overflowed: dropOverflow(stream) };
 }
 
-/** Under `latest`, the message replaces the waiting one. It is not queued if the message in flight says the same. */
+/** Under `latest`, the message replaces the waiting one. It is not queued if the message in flight reports the same. */
 function enqueueReplacing(stream: QueueOwner, rule: Rule, message: Message): EnqueueResult {
   const superseded = withdrawWaitingMessages(stream);
   if (isQueuedLast(stream, rule, message)) return { kind: "alreadyQueued", superseded, overflowed: 0 };
@@ -102,7 +102,7 @@ function isQueuedLast({ queue }: QueueOwner, rule: Rule, message: Message): bool
 }
 
 /**
- * Appends a message and numbers it now, so that a message that falls off later leaves a gap that the receiver can see. Messages
+ * Appends a message and numbers it now, so that a message that is dropped later leaves a gap that the receiver can see. Messages
  * that were queued while the order was still `latest` are numbered first.
  */
 export function appendMessage(stream: QueueOwner, message: Message): void {
@@ -116,12 +116,12 @@ export function withdrawLastMessage(stream: QueueOwner): boolean {
   return true;
 }
 
-/** Appends a message that gets its number when its turn comes. */
+/** Appends a message that gets its number when it becomes the queue head. */
 export function appendUnnumbered(stream: StreamQueue, message: Message): void {
   change(stream, { queue: [...stream.queue, message] });
 }
 
-/** Notes on the last message what has happened since without a report. The stream records it once the message is delivered. */
+/** Adds to the last message what has happened since without a report. The stream records it once the message is delivered. */
 export function amendLastMessage(stream: StreamQueue, since: Pick<Message, "endedIn" | "runningUnreported">): void {
   const last = stream.queue.at(-1);
   if (last !== undefined) change(stream, { queue: [...stream.queue.slice(0, -1), { ...last, ...since }] });
@@ -131,7 +131,9 @@ export function setTextOutdated(stream: StreamQueue, isTextOutdated: boolean): v
   change(stream, { isTextOutdated });
 }
 
-/** Withdraws a failed front if a newer message was queued while it was in flight. Returns the number of withdrawn messages. */
+/**
+ * Withdraws a failed queue head if a newer message was queued while it was in flight. Returns the number of withdrawn messages.
+ */
 function withdrawOutdated(stream: QueueOwner): number {
   const last = stream.queue.at(-1);
   if (last === undefined || stream.queue.length === 1 || stream.head.phase === "sending") return 0;
@@ -171,7 +173,7 @@ function assignNumber(stream: QueueOwner, message: Message): Message {
 
 /**
  * The installation's name for the next message. A receiver finds an open alert by a key that contains this name, so a stream
- * keeps the former name while a failure is open.
+ * keeps the previous name while a failure is open.
  */
 function selectInstallation(
   { rule, installation, sequence, queue, hasOpenFailure, destinationType }: QueueOwner,
@@ -226,7 +228,7 @@ export function dropQueue(stream: QueueOwner): void {
   resetHead(stream);
 }
 
-/** Removes the oldest `count` of the unplaced messages. */
+/** Removes the oldest `count` of the messages to requeue. */
 export function dropMessagesToRequeue(stream: StreamQueue, count = Infinity): void {
   change(stream, { toRequeue: stream.toRequeue.slice(count) });
 }
@@ -239,15 +241,18 @@ export function adoptMergedQueue(
   change(stream, merged);
 }
 
-/** Removes a front that will not be retried. It may have arrived, so the next message inherits its `verify` and its pause. */
+/**
+ * Removes a queue head that will not be retried. It may have arrived, so the next message inherits its `verify` and its pause.
+ */
 export function dropHead(stream: QueueOwner): void {
   change(stream, { queue: stream.queue.slice(1) });
   resetHeadKeepingPause(stream);
 }
 
 /**
- * True if `b` says nothing new after `a`. Other results are new. Other cluster counts are new only if the destination follows text
- * closely, as a status does. Under `every` neither counts, because such updates would push outcomes out of the queue.
+ * True if `b` reports nothing new after `a`. Different results are new. Different cluster counts are new only if the destination
+ * follows text closely, as a status does. Under `every` neither counts, because such updates would push outcomes out of the
+ * queue.
  */
 function isRedundant(a: Message, b: Message, rule: Rule): boolean {
   if (!isSameEvent(a, b)) return false;
@@ -259,7 +264,9 @@ function isRedundant(a: Message, b: Message, rule: Rule): boolean {
   return a.rollout.confirming === b.rollout.confirming && isSameValue(a.rollout.clusters, b.rollout.clusters);
 }
 
-/** True if `b` repeats the event of `a`. The attempt is ignored: a repeat after a forceSync or a changed spec is not news. */
+/**
+ * True if `b` repeats the event of `a`. The attempt is ignored: a repeat after a forceSync or a changed spec is not a new event.
+ */
 export function isSameEvent(a: Message, b: Message): boolean {
   // A message about apps is never a repetition: it is made only once, when their records change.
   if (a.appUpdate !== undefined) return false;
@@ -268,7 +275,7 @@ export function isSameEvent(a: Message, b: Message): boolean {
   return isSamePosition(getMessagePosition(a), getMessagePosition(b));
 }
 
-/** Drops a front that cannot be delivered, so that the messages behind it can be sent. */
+/** Drops a queue head that cannot be delivered, so that the messages behind it can be sent. */
 export function abandonHead(stream: QueueOwner): void {
   dropMessage(stream, 0);
   resetHead(stream);

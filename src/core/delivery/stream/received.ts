@@ -14,24 +14,24 @@ import {
 import type { StreamAttachment } from "./attachment.ts";
 import { type Change, changeStream } from "./change.ts";
 
-/** The most possible positions that are kept, one for each epoch. More than a few mean that the receiver never answers. */
+/** The most possible positions that are kept, one for each epoch. More than a few mean that the receiver never responds. */
 export const possiblePositionsMax = 20;
 
 /** The receiver's acknowledged and possible positions. The next message is compared with them and continues from them. */
 interface ReceivedFields {
-  /** The last position that the receiver is known to have seen; null before the first sight. */
+  /** The last position that the receiver is known to have seen; null until there is one. */
   readonly acknowledged: ReceiverPosition | null;
   /** Later positions that the receiver may have seen, oldest first. Only the latest of each epoch is kept. */
   readonly possible: readonly ReceiverPosition[];
   /** The last commit acknowledged as deployed, or "". An earlier release, which has no ledger, lists pull requests from there. */
   readonly deployedCommit: string;
-  /** The version of the stream's ledger up to which the receiver has all news. */
+  /** The version of the stream's ledger up to which the receiver has all updates. */
   readonly reportedVersion: number;
-  /** A running commit that the rule did not ask to report, or "". Going back from it is still a rollback. */
+  /** A running commit that the rule does not report, or "". Going back from it is still a rollback. */
   readonly runningUnreported: string;
-  /** True if the receiver may have got a failure, and nothing has ended it since. */
+  /** True if the receiver may have received a failure, and nothing has resolved it since. */
   readonly hasOpenFailure: boolean;
-  /** The last text sent beside the event, such as a status description. If it changes, the event is sent again. */
+  /** The last text sent with the event, such as a status description. If it changes, the event is sent again. */
   readonly shownText: string;
   /** The `currentWording` of the version that wrote `shownText`. Only set if that text is a status. */
   readonly wording?: number | undefined;
@@ -76,32 +76,32 @@ export function applyReceivedMessage(
 }
 
 /**
- * What the receiver will have when the next message arrives. Under `every`, all queued messages are sent first, so
- * they count as arrived. Messages that fell off the queue or were given up do not count.
+ * What the receiver will have when the next message arrives. Under `every`, all queued messages are sent first, so they count as
+ * arrived. Messages that were dropped or abandoned do not count.
  */
 export function predictReceived(stream: ReceivedState & { readonly queue: readonly Message[] }, rule: Rule): ReceivedState {
   return rule.order === "every" ? stream.queue.reduce<ReceivedState>(applyReceivedMessage, stream) : stream;
 }
 
-/** True if a webhook's last message was the success of this commit, and said that its pull requests are not known yet. */
+/** True if a webhook's last message was the success of this commit, and reported that its pull requests were not known yet. */
 export function needsPullRequestList({ acknowledged, shownText }: ReceivedState, commit: string): boolean {
   return shownText === pendingListText && acknowledged?.commit === commit;
 }
 
-/** True if Pods show a fault that the receiver's last message did not name. */
+/** True if Pods show a failure that the receiver's last message did not mention. */
 export function hasUnreportedCause({ shownCauseId }: ReceivedState, { causeId }: Pick<Rollout, "causeId">): boolean {
   return causeId !== undefined && causeId !== shownCauseId;
 }
 
-/** True if the receiver shows a status that a version with other words has written. */
+/** True if the receiver shows a status that was written by a version with different wording. */
 export function hasOtherWording({ destinationType, shownText, wording }: ReceivedState): boolean {
   return showsStatus(destinationType) && shownText !== "" && wording !== currentWording;
 }
 
 /**
- * True if `text` has the same state (`pending`, `failure`, …) as a status that a version with other words has written. The two
- * descriptions cannot be compared, so they are assumed to mean the same. A detail that changed during the upgrade is then only
- * shown with the next update.
+ * True if `text` has the same state (`pending`, `failure`, …) as a status that was written by a version with different wording.
+ * The two descriptions cannot be compared, so they are assumed to mean the same. A detail that changed during the upgrade is then
+ * only shown with the next update.
  */
 export function isOnlyReworded(received: ReceivedState, text: string): boolean {
   return hasOtherWording(received) && received.shownText.split(" ", 1)[0] === text.split(" ", 1)[0];
@@ -125,18 +125,18 @@ export function acknowledgeMessage(stream: ReceivedState, message: Message): voi
   change(stream, applyReceivedMessage(stream, message));
 }
 
-/** Takes a commit that was already deployed at first sight as known to the receiver. */
+/** Treats a commit that was already deployed when it was first seen as reported. */
 export function assumeDeployed(stream: ReceivedState, { commit, attempt }: Pick<ReceiverPosition, "commit" | "attempt">): void {
   const acknowledged = { epoch: 0, commit, event: "GitRepoReady", attempt, rolledBackFrom: "" } as const;
   change(stream, { acknowledged, deployedCommit: commit });
 }
 
-/** Takes a message as known to the receiver, without sending it. */
+/** Treats a message as received, without sending it. */
 export function assumeReceived(stream: ReceivedState, message: Message): void {
   change(stream, { acknowledged: getMessagePosition(message), hasOpenFailure: message.rollout.failure !== null });
 }
 
-/** The acknowledged state has ended in `event` without a message. If it begins again, it is news. */
+/** Records that the acknowledged state has ended in `event` without a message. If the state begins again, it is reported. */
 export function endAcknowledged(stream: ReceivedState, event: ReceiverPosition["event"]): void {
   if (stream.acknowledged !== null) change(stream, { acknowledged: { ...stream.acknowledged, event } });
 }
@@ -172,12 +172,12 @@ export function closePositions(stream: ReceivedState): void {
   change(stream, { acknowledged: last === undefined ? null : { ...last, event: "GitRepoRemoved" }, possible: [] });
 }
 
-/** Forgets the receiver's positions. An open failure stays, because the receiver still waits for its end. */
+/** Clears the receiver's positions. An open failure stays, because the receiver still needs its resolve. */
 export function clearPositions(stream: ReceivedState): void {
   change(stream, { acknowledged: null, possible: [] });
 }
 
-/** Forgets every commit of a former repository. */
+/** Clears every commit of a previous repository. */
 export function clearReceivedCommits(stream: ReceivedState): void {
   clearPositions(stream);
   change(stream, { deployedCommit: "", reportedVersion: 0, runningUnreported: "" });
@@ -194,7 +194,7 @@ export function renewEpochs(stream: ReceivedState): void {
   });
 }
 
-/** Takes what was received from a process that has sent more than this one. */
+/** Copies the received state from a process that has sent more than this one. */
 export function adoptReceived(stream: ReceivedState, other: ReceivedState): void {
   const { acknowledged, possible, deployedCommit, reportedVersion, runningUnreported, hasOpenFailure, shownText, shownCauseId } =
     other;

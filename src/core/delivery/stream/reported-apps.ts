@@ -9,20 +9,20 @@ import type { Stage } from "../../verdict/stage.ts";
 import { resolveStage } from "../../app/stage.ts";
 import type { FailureExtent } from "../../app/extent.ts";
 
-/*
- * What a receiver knows of each app of a GitRepo in a target. The GitRepo's own stream keeps the records of settled apps. An app
- * with a waiting message, an open failure or a message that says "on the way" is **held** by a separate stream, the app's stream,
- * which exists only for that time.
+/**
+ * What was reported to a receiver about each app of a GitRepo in a target. The GitRepo's own stream keeps the records of settled
+ * apps. An app with a waiting message, an open failure or a reported rollout in progress is **held** by a separate stream, the
+ * app's stream, which exists only for that time.
  *
  * Two streams may be stored in different Deliveries, so no change may need both writes. A record is therefore stored with the
- * message that it results from, and of an app's records the one with the greatest `serial` counts.
+ * message that it results from, and among an app's records the one with the greatest `serial` wins.
  */
 
 export interface ReportedAppRecord {
   readonly identity: AppIdentity;
-  /** Set if the record is about only those clusters of the bundle that give this stage. A bundle then has several records. */
+  /** Set if the record is only about those of the bundle's clusters that have this stage. A bundle then has several records. */
   readonly clusterStage?: string | undefined;
-  /** Read them with `listRecordStages`. Absent if the target and the identity say all. */
+  /** Read them with `listRecordStages`. Absent if the target and the identity determine the stage. */
   readonly stages?: readonly Stage[] | undefined;
   /** Grows with each change of the app's state. */
   readonly serial: number;
@@ -31,11 +31,13 @@ export interface ReportedAppRecord {
   /** The landings that changed the app and need no further report, by `idOf`. */
   readonly landings: readonly string[];
   readonly failure?: ReportedFailure | undefined;
-  /** Set while the last message says that the content `stamp` is on its way. `cause` is "" until a message explains the delay. */
+  /**
+   * Set while the last message reports that the content `stamp` is deploying. `cause` is "" until a message explains the delay.
+   */
   readonly underWay?: { readonly stamp: string; readonly cause: string } | undefined;
   /** Set after a warning about the Pods of the content `stamp`, until the app has an outcome or has stopped crashing. */
   readonly warning?: (Pick<ReportedFailure, "stamp" | "versions"> & { readonly fault: PodFailureKind }) | undefined;
-  /** Set after a warning that the app lacks some of its Pods, until it has them all again or has an outcome. */
+  /** Set after a warning that some of the app's Pods are unavailable, until all are available again or the app has an outcome. */
   readonly isReduced?: true | undefined;
   /** Set once the app is removed. Such a record exists only to override older records of the app in other streams. */
   readonly isGone?: true | undefined;
@@ -58,14 +60,14 @@ export interface ReportedFailure extends Omit<Alert, "harm">, FailureExtent {
    * alert.
    */
   readonly expected?: readonly string[] | undefined;
-  /** Set if the rule did not ask for the failure. The failure is reported if the rule asks for it later. */
+  /** Set if the rule did not select the failure. The failure is reported if the rule selects it later. */
   readonly isUnreported?: true | undefined;
 }
 
 export interface ReportedApps {
   /** The last commit that passed the check of git's order; "" in an app's stream. */
   readonly commit: string;
-  /** The newer commit that Fleet has left for `commit`; "" outside a rollback. */
+  /** The newer commit from which Fleet rolled back to `commit`; "" outside a rollback. */
   readonly rolledBackFrom: string;
   /** The GitRepo's `forceSyncGeneration` when `commit` came. */
   readonly forceSyncGeneration: number;
@@ -74,9 +76,9 @@ export interface ReportedApps {
 }
 
 export interface AppReportState {
-  /** Absent if the rule asks for no app events, and before the GitRepo is first judged. */
+  /** Absent if the rule has no app events, and before the GitRepo is first evaluated. */
   readonly apps?: ReportedApps | undefined;
-  /** Since when each piece of news has waited for other apps or for the git host. Never stored. */
+  /** Since when each update has waited for other apps or for the git host. Never stored. */
   readonly appWaits?: ReadonlyMap<string, number> | undefined;
 }
 
@@ -88,7 +90,7 @@ export function setReportedApps(stream: AppReportState, apps: ReportedApps | und
   change(stream, { apps });
 }
 
-/** The Bundle's name, and after it the stage that clusters give. No name of a Bundle has an `@`. */
+/** The Bundle's name, followed by the clusters' stage if there is one. A Bundle's name never contains `@`. */
 export function toAppRecordKey(bundle: string, clusterStage = ""): string {
   return clusterStage === "" ? bundle : `${bundle}@${clusterStage}`;
 }
@@ -150,7 +152,7 @@ export function hasAppEvents({ events }: Pick<Rule, "events">): boolean {
   return appEvents.some((it) => events.has(it));
 }
 
-/** True if the rule asks for app events and no rollout events. The GitRepo's stream then only tracks commits for the apps. */
+/** True if the rule has app events and no rollout events. The GitRepo's stream then only tracks commits for the apps. */
 export function hasOnlyAppEvents(rule: Pick<Rule, "events">): boolean {
   return hasAppEvents(rule) && !rolloutEvents.some((it) => rule.events.has(it));
 }

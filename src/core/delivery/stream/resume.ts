@@ -5,7 +5,7 @@ import { clearOrphanState } from "./orphan-state.ts";
 import { type DeliveryState, markUnsaved } from "./state.ts";
 import type { StreamState } from "./stream.ts";
 
-/** Ends the stream's time as an orphan. */
+/** Makes an orphan a normal stream again. */
 export function resumeStream(state: DeliveryState, stream: StreamState, now: number): void {
   if (stream.orphanedFor === "") return;
   clearOrphanState(stream);
@@ -15,8 +15,8 @@ export function resumeStream(state: DeliveryState, stream: StreamState, now: num
 }
 
 /**
- * Forgets the bundles of the last success, for a stream that has not followed its GitRepo for a while and may have missed
- * changes. The next success is the new baseline.
+ * Drops the bundles of the last success, for a stream that has not followed its GitRepo for a while and may have missed changes.
+ * The next success is the new baseline.
  */
 export function clearLastRunBundles(journal: Journal): Journal {
   return journal.lastRun === undefined ? journal : { ...journal, lastRun: { previous: journal.lastRun.previous } };

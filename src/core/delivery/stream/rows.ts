@@ -4,15 +4,15 @@ import type { CommentRow } from "../../message/comment/comment-row.ts";
 import { type Change, changeStream } from "./change.ts";
 
 /**
- * The rollouts that a stream shows as rows in comments. The ledger says which row each pull request gets. `deployedRow` is never
- * newer than `row`.
+ * The rollouts that a stream shows as rows in comments. The ledger determines which row each pull request gets. `deployedRow` is
+ * never newer than `row`.
  */
 export interface StreamRows {
   /** The row of the last acknowledged message; null if there is none. */
   readonly row: CommentRow | null;
   /** The row of the last acknowledged message that reported a commit as deployed. */
   readonly deployedRow: CommentRow | null;
-  /** The pull requests that run on every cluster, and lack only their confirmation or the settle time. Never stored. */
+  /** The pull requests that run on every cluster, and wait only for their confirmation or the settle time. Never stored. */
   readonly settling: readonly number[];
   /** What each bundle waits for, if the Pods of any bundle show a cause. Bundles with a cause come first. Never stored. */
   readonly bundleWaits?: readonly BundleWait[] | undefined;

@@ -7,7 +7,7 @@ export interface SaveState {
   /** The last successful save, which must cover a message before it is sent. Numbers above `sequence` are in memory only. */
   readonly stored: {
     readonly possible: readonly ReceiverPosition[];
-    /** The commits whose marks would be written again after a crash (`openCommits` of the stored journal). */
+    /** The commits whose marks would be written again after a crash (`listRewritableCommits` of the stored journal). */
     readonly openCommits: readonly string[];
     /** The pull requests whose next state would be reported after a crash (`listUnreportedPullRequests` of the stored ledger). */
     readonly unreported: readonly number[];

@@ -38,7 +38,7 @@ export function setShownStates(journal: Journal, states: ReadonlyMap<string, See
   return { ...journal, commits: journal.commits.map((it) => ({ ...it, shows: states.get(it.commit) ?? it.shows })) };
 }
 
-/** Forgets the shown states: the marks no longer apply, or a cleanup stream closes them. */
+/** Use this when the marks no longer apply, or a cleanup stream closes them. */
 export function clearShownStates(journal: Journal): Journal {
   return { ...journal, commits: journal.commits.map((it) => ({ ...it, shows: "" })) };
 }

@@ -11,7 +11,7 @@ import { stripRestartCount } from "../../released/pod-cause.ts";
 export const pendingListText = "pull requests pending";
 
 /**
- * Increase this number in a change that rewords a status. The upgrade then does not mistake the new words for an update
+ * Increase this number in a change that rewords a status. The upgrade then does not mistake the new text for an update
  * (`isOnlyReworded`). Releases up to 0.5.0 stored no number.
  */
 export const currentWording = 1;
@@ -22,7 +22,7 @@ export function showsStatus(type: DestinationConfig["type"] | ""): boolean {
   return followsText === "closely" || followsText === "loosely";
 }
 
-/** The text shown beside the event. On a git host, a change of this text alone is reported. */
+/** The text shown with the event. On a git host, a change of this text alone is reported. */
 export function computeShownText(type: DestinationConfig["type"] | "", message: Message): string {
   const { event, pullRequestsPending } = message;
   if (getDestinationTraits(type).followsText === "never")
@@ -41,7 +41,7 @@ export function computeShownText(type: DestinationConfig["type"] | "", message: 
 
 /**
  * False while a rollout is too young to be shown by a destination that marks commits but does not announce them. Nothing is
- * written then, but the message is remembered, so that the commit gets its outcome later. A fault of Pods is always shown.
+ * written then, but the message is recorded, so that the commit gets its outcome later. A Pod failure is always shown.
  */
 export function isProgressShown(type: DestinationConfig["type"] | "", { rollout, createdMs }: Message): boolean {
   const { marksCommits, announcesCommits } = getDestinationTraits(type);

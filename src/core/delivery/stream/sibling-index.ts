@@ -2,7 +2,10 @@ import { getMessageCause, listSiblingNames } from "./siblings.ts";
 import { StreamIndex } from "./stream-index.ts";
 import type { StreamState } from "./stream.ts";
 
-/** Finds streams by `siblingNames`. A stream changes far more often than it is looked for, so its names are made only then. */
+/**
+ * Finds streams by `siblingNames`. Streams change far more often than they are looked up, so their names are computed only on
+ * lookup.
+ */
 export class SiblingIndex {
   readonly #index = new StreamIndex();
   readonly #names = new WeakMap<StreamState, readonly string[]>();

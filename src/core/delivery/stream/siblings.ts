@@ -3,10 +3,10 @@ import { type Change, changeStream } from "./change.ts";
 import type { StreamQueue } from "./queue.ts";
 import type { Message } from "../../message/message.ts";
 
-// Streams whose news has one cause are **siblings**. This file has what they show each other, and the names by which they find
-// each other in `DeliveryState.siblings`. sending/joining.ts decides what is joined.
+// Streams whose updates have the same cause are **siblings**. This file has the state that they read from each other, and the
+// names under which they are indexed in `DeliveryState.siblings`. sending/joining.ts decides what is joined.
 
-/** News of one app that has happened and is not queued yet, or that may come soon. */
+/** An update of one app that has happened but is not queued yet, or that may happen soon. */
 export interface ExpectedUpdate {
   /** See `AppUpdate.cause`. */
   readonly cause: string;
@@ -18,13 +18,13 @@ export interface ExpectedUpdate {
   readonly commit?: string | undefined;
 }
 
-/** What a GitRepo's own stream expects. */
+/** The updates that a GitRepo's own stream expects. */
 export interface UpdateForecast {
   /** By cause and `getAppRecordKey`. */
   readonly expected: Readonly<Record<string, ExpectedUpdate>>;
   /** Equal for the GitRepos of one branch that have one receiver. */
   readonly branch: string;
-  /** The last commit whose effect `expected` has shown; "" if there was none. */
+  /** The last commit whose effects have appeared in the expected updates; "" if there was none. */
   readonly shownCommit: string;
   /** False if Fleet will not deploy a further commit within a message's wait. */
   readonly isFollowing: boolean;
@@ -33,22 +33,24 @@ export interface UpdateForecast {
   readonly paths?: readonly string[] | undefined;
 }
 
-/** Whom the last message of an app's stream may wait for. */
+/** Identifies the siblings that the last message of an app's stream may wait for. */
 export interface SiblingWait extends Pick<ExpectedUpdate, "cause" | "sinceMs" | "commit">, Pick<UpdateForecast, "branch"> {
   readonly untilMs: number;
   readonly gitRepoUid: string;
   readonly bundles: readonly string[];
   /** The commits before the message's change. Empty if no commit has caused the message. */
   readonly earlierCommits: readonly string[];
-  /** The folders that the change has touched, with their parents; "all" if every GitRepo of the branch will meet the cause. */
+  /** The folders that the change has touched, with their parents; "all" if the cause will affect every GitRepo of the branch. */
   readonly folders: ReadonlySet<string> | "all";
-  /** True for a success that something had held up. Earlier changes may have been freed with it. */
+  /** True for a success that had been blocked. Earlier changes may have been unblocked with it. */
   readonly isUnblocked: boolean;
 }
 
-/** An alert whose key several streams have. It is stored with the message that opens it, and goes with the one that ends it. */
+/**
+ * An alert whose key several streams use. It is stored with the message that opens it, and removed with the one that resolves it.
+ */
 export interface SharedAlert {
-  /** No later alert has this key, so an end that is late or repeated closes no other alert. */
+  /** No later alert has this key, so a late or repeated resolve closes no other alert. */
   readonly key: string;
   /** The `AppUpdate.cause` of all its messages. */
   readonly id: string;
@@ -61,7 +63,10 @@ export interface SharedAlert {
   readonly escalations?: number | undefined;
 }
 
-/** The first key of an alert and its further keys, each with the cause of its messages. A pager calls nobody for an open key. */
+/**
+ * The first key of an alert and its escalation keys, each with the cause of its messages. A pager does not page again for an open
+ * key.
+ */
 export function listSharedAlertKeys({
   key,
   id,
@@ -71,13 +76,13 @@ export function listSharedAlertKeys({
   return ["", ...suffixes].map((it) => ({ cause: id + it, alertKey: key + it }));
 }
 
-/** Equal for the messages that one request may carry; undefined if the message goes alone. */
+/** Equal for the messages that one request may carry; undefined if the message is sent alone. */
 export function getMessageCause(message: Message | undefined): string | undefined {
   return (message?.appUpdate ?? message?.sharedUpdate)?.cause;
 }
 
 export interface SiblingState {
-  /** Never stored, like `siblingWait`. After a restart, a stored message waits for nobody. */
+  /** Never stored, like `siblingWait`. After a restart, a stored message does not wait for siblings. */
   readonly forecast?: UpdateForecast | undefined;
   readonly siblingWait?: SiblingWait | undefined;
   readonly sharedAlert?: SharedAlert | undefined;
@@ -102,7 +107,7 @@ export const siblingNames = {
   holding: (cause: string) => `holding ${cause}`,
   expecting: (cause: string) => `expecting ${cause}`,
   alerting: (origin: string) => `alerting ${origin}`,
-  /** The GitRepos that have shown nothing of any commit after this one. */
+  /** The GitRepos that show no effect yet of any commit after this one. */
   stillAt: (branch: string, commit: string) => `at ${branch} ${commit}`,
   applying: (branch: string) => `applying ${branch}`,
   /** The streams that expect a success of this commit, or have queued one. */

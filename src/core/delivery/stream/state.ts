@@ -33,7 +33,7 @@ export interface DeliveryState {
   /** The streams by the key of their repository. */
   readonly streamsByRepository: StreamIndex;
   readonly siblings: SiblingIndex;
-  /** The orphans that have changed since `sweepOrphans` ran, and the time when each of the others can be forgotten. */
+  /** The orphans that have changed since `sweepOrphans` ran, and the time when each of the others can be deleted. */
   readonly orphans: { readonly changed: Set<StreamState>; readonly ends: WakeTimers<StreamState> };
   /** The Delivery that holds each stream, by the stream's key. */
   readonly deliveryByStream: Map<string, Delivery>;
@@ -41,21 +41,23 @@ export interface DeliveryState {
   readonly groups: Map<string, Delivery[]>;
   /** The Deliveries with changes that are not known to be stored. Every step checks each for a due write. */
   readonly unwritten: Set<Delivery>;
-  /** The number of Deliveries that were ever made or loaded. */
+  /** The number of Deliveries that were ever created or loaded. */
   deliveriesCreated: number;
   readonly endpoints: Endpoints;
-  /** The address of each message in flight, by stream key. The stream may be gone or have a new address when the answer comes. */
+  /**
+   * The address of each message in flight, by stream key. The stream may be gone or have a new address when the response arrives.
+   */
   readonly inFlight: Map<string, EndpointAddress>;
-  /** For a request in flight that carries several messages: the keys of the further streams, by the key of the first. */
+  /** For a joined request in flight: the keys of the other streams, by the key of the first. */
   readonly joinedInFlight: Map<string, readonly string[]>;
   /**
-   * The streams that `dispatch` serves. It removes those that have no message or that wait for a write. A stream is added when it
-   * gets a message, and when its Delivery is saved.
+   * The streams that `dispatchMessages` visits. It removes those that have no message or that wait for a write. A stream is added
+   * when it gets a message, and when its Delivery is saved.
    */
   readonly active: ActiveStreams;
   /**
-   * Uids of the GitRepos that changed and were not judged since. Their streams send nothing, because a message or a rule may be
-   * outdated. A GitRepo that was just judged and waits for `evaluationPauseMs` is not in this set.
+   * Uids of the GitRepos that changed and have not been evaluated since. Their streams send nothing, because a message or a rule
+   * may be outdated. A GitRepo that was just evaluated and waits for `evaluationPauseMs` is not in this set.
    */
   readonly toEvaluate: Set<string>;
   /**
@@ -63,7 +65,7 @@ export interface DeliveryState {
    * kept here because the event may have no stream, and may never be evaluated again.
    */
   readonly undecided: Map<string, Pick<StreamState, "identity" | "rule" | "conditionError">>;
-  /** True during shutdown: acknowledgements are then written without delay. */
+  /** During shutdown, acknowledgements are written without delay. */
   isShuttingDown: boolean;
 }
 
@@ -159,7 +161,7 @@ export function takeOverStream(state: DeliveryState, stream: StreamState, now: n
   markUnsaved(state, stream, { isUrgent: true, now });
 }
 
-/** Forgets a stream; its Delivery is written without it. */
+/** Removes a stream from the state; its Delivery is then written without it. */
 export function closeStream(state: DeliveryState, stream: StreamState, now: number): void {
   const delivery = state.deliveryByStream.get(stream.key);
   state.streams.delete(stream.key);
@@ -175,7 +177,7 @@ export function closeStream(state: DeliveryState, stream: StreamState, now: numb
   if (delivery !== undefined) markDeliveryDirty(state, delivery, { isUrgent: false, now });
 }
 
-/** When a change must be written. A change that is not urgent goes with the next write, after `flushMs` at the latest. */
+/** When a change must be written. A change that is not urgent is included in the next write, after `flushMs` at the latest. */
 interface WriteUrgency {
   readonly isUrgent: boolean;
   readonly flushMs?: number;
@@ -213,7 +215,7 @@ export function markDeliveryDirty(
   state.unwritten.add(delivery);
 }
 
-/** A new Delivery at the end of its group. */
+/** Creates a Delivery at the end of its group. */
 export function addDelivery(state: DeliveryState, group: DeliveryGroup): Delivery {
   const deliveries = state.groups.get(getDeliveryGroupKey(group)) ?? [];
   return putDelivery(state, newDelivery(group, 1 + Math.max(0, ...deliveries.map((it) => it.part))));
@@ -233,7 +235,6 @@ export function removeDelivery(state: DeliveryState, delivery: Delivery): void {
   else state.groups.set(key, rest);
 }
 
-/** Finds or creates a Delivery with space for a new stream. */
 function findOrAddDelivery(state: DeliveryState, { notification, destination, gitRepoNamespace }: StreamIdentity): Delivery {
   const group = { notification, destination, namespace: gitRepoNamespace, shard: state.shard };
   const deliveries = state.groups.get(getDeliveryGroupKey(group)) ?? [];

@@ -26,7 +26,8 @@ export interface StreamIdentity {
   readonly target: string;
   /**
    * What the stream is about; "" for rollouts. Other subjects are the GitRepo itself, apps, a bundle on a cluster, a cluster
-   * (core/reports), a preview or a source (followed-subjects.ts), or the place where a cleanup stream closes marks or an alert.
+   * (core/reports), a preview or a source (followed-subjects.ts), or the location where a cleanup stream closes marks or an
+   * alert.
    */
   readonly subject: string;
 }
@@ -57,15 +58,18 @@ export function hasPendingMessages({ queue, orphanedFor }: StreamState): boolean
 }
 
 /**
- * True if the stream's changes may stay unsaved for long: it writes a history, has no trouble, and is not the stream that stores
- * the GitRepo's rollout memory.
+ * True if the stream's changes may stay unsaved for a long time: it writes a history, has no error, and is not the stream that
+ * stores the GitRepo's rollout memory.
  */
 export function canFlushLazily({ destinationType, rolloutMemory, lastError, stuck, orphanedFor }: StreamState): boolean {
   const isHealthy = lastError === "" && stuck === undefined && orphanedFor === "";
   return getDestinationTraits(destinationType).keepsRollouts === true && rolloutMemory === "" && isHealthy;
 }
 
-/** True if the queued messages must not be sent. A vacant stream with `order: every` still sends its whole queue. */
+/**
+ * True if the queued messages must not be sent. A stream whose target has no clusters ("vacant") still sends its whole queue
+ * under `order: every`.
+ */
 export function isStreamMuted({ orphanedFor, rule, queue }: Pick<StreamState, "orphanedFor" | "rule" | "queue">): boolean {
   if (orphanedFor === "muted" || orphanedFor === "suspended") return true;
   const isAbandoned = orphanedFor === "unreported" || (orphanedFor === "vacant" && rule?.order !== "every");
@@ -156,7 +160,9 @@ export function newStream(identity: StreamIdentity): StreamState {
   };
 }
 
-/** Compares two copies of a stream. `sequence` goes first: a recreated stream is later, although it was saved less often. */
+/**
+ * Compares two copies of a stream. `sequence` takes precedence: a recreated stream is newer, although it was saved less often.
+ */
 export function isNewerStreamCopy(one: StreamState, other: StreamState): boolean {
   return one.sequence === other.sequence ? one.revision > other.revision : one.sequence > other.sequence;
 }

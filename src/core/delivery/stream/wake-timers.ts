@@ -1,4 +1,4 @@
-/** Timers: when each GitRepo or stream is due again without a change. The soonest time is cached, because every step reads it. */
+/** When each GitRepo or stream is next due, even without a change. The soonest time is cached, because every step reads it. */
 export class WakeTimers<Key = string> {
   readonly #atMs = new Map<Key, number>();
   /** A lower bound of all times. */

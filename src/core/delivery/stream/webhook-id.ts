@@ -6,9 +6,9 @@ import { getDestinationTraits } from "../../destination/traits.ts";
 import { isWebhook } from "../../destination/kinds.ts";
 
 /**
- * Sets the `webhook-id`, by which a receiver knows a repetition (Standard Webhooks 1.0). A retry or a restart sends the same id
- * with the same body. A changed template or destination makes another body, and so another id. The hash includes `createdMs`,
- * because a recreated GitRepo or a deleted Delivery restarts the sequence.
+ * Sets the `webhook-id`, by which a receiver detects a duplicate (Standard Webhooks 1.0). A retry or a restart sends the same id
+ * with the same body. A changed template or destination produces a different body, and so a different id. The hash includes
+ * `createdMs`, because a recreated GitRepo or a deleted Delivery restarts the sequence.
  */
 export function assignWebhookId(message: Message, stream: string, rule: Rule | null): Message {
   const name = formatStreamName(message, stream);

@@ -27,7 +27,7 @@ test.each([
   ["https://api.github.com", "https://github.com", "github.com"],
   // A gateway, or a simulator.
   ["http://127.0.0.1:8080", "http://127.0.0.1:8080", "github.com 127.0.0.1"],
-])("GITHUB_API_URL=%s has the repositories of its own host, unless it is another way to github.com", (gitHubApiUrl, ...site) => {
+])("GITHUB_API_URL=%s has the repositories of its own host, unless it is a gateway to github.com", (gitHubApiUrl, ...site) => {
   expect(shown(getOwnGitHubUrls({ gheHost: "", gitHubApiUrl }))).toEqual([gitHubApiUrl, ...site]);
 });
 

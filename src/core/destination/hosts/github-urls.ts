@@ -3,7 +3,7 @@ import { type HostUrls, addSshHost } from "../host.ts";
 /** GitHub's own clouds serve the API on a separate host. A GHES serves it under a path (github-facts §1.11). */
 const cloudHost = /^(?:(?:api|www)\.)?(github\.com|[^.]+\.ghe\.com)$/;
 
-/** The GitHub whose web pages are at this host: "github.com", "acme.ghe.com", "github.example.com:8443". */
+/** The URLs of the GitHub whose web pages are at this host: "github.com", "acme.ghe.com", "github.example.com:8443". */
 export function getGitHubUrlsByHost(host: string): HostUrls {
   const webHost = host.toLowerCase();
   const cloud = cloudHost.exec(webHost)?.[1];
@@ -11,7 +11,7 @@ export function getGitHubUrlsByHost(host: string): HostUrls {
   return { apiUrl: `https://${webHost}/api/v3`, webUrl: `https://${webHost}`, hosts: new Set([webHost.replace(/:\d+$/, "")]) };
 }
 
-/** The GitHub with this API base. For GitHub's clouds only the host counts, because their API has a fixed address. */
+/** The URLs of the GitHub with this API base. For GitHub's clouds only the host counts, because their API has a fixed address. */
 export function getGitHubUrlsByApi(apiUrl: string): HostUrls {
   const { protocol, host, hostname } = new URL(apiUrl);
   if (cloudHost.test(hostname)) return getGitHubUrlsByHost(hostname);
@@ -27,7 +27,7 @@ export interface GitHubUrlSettings {
   readonly gheSshHost?: string;
 }
 
-/** Signalman's own GitHub, from its settings. */
+/** The URLs of the GitHub in Signalman's settings. */
 export function getOwnGitHubUrls(settings: GitHubUrlSettings): HostUrls {
   return addSshHost(getConfiguredUrls(settings), settings.gheSshHost);
 }

@@ -38,7 +38,7 @@ const schema = z
   .strictObject({
     context: createTextSchema({
       max: limits.statusContextMax,
-      // A rendered name is used as a template again (`written` below), so it must not contain "{{". A backslash could make one.
+      // A rendered name is used as a template again (`toSpec` below), so it must not contain "{{". A backslash could produce one.
       pattern: "^[^\\\\]*[^\\\\\\s][^\\\\]*$",
       code: "MissingField",
       allowed: "a valid status name or template. Use a non-blank name without backslashes",

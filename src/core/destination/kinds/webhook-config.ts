@@ -1,6 +1,6 @@
 import type { SecretReference } from "../../fields/secret-reference.ts";
 
-/** Every method of RFC 9110 and 5789 but CONNECT, which asks for a tunnel, and TRACE, which would send credentials back. */
+/** Every method of RFC 9110 and 5789 except CONNECT, which opens a tunnel, and TRACE, which would send credentials back. */
 export const webhookMethods = ["POST", "PUT", "PATCH", "DELETE", "GET", "HEAD", "OPTIONS"] as const;
 export type WebhookMethod = (typeof webhookMethods)[number];
 
@@ -30,7 +30,7 @@ export interface WebhookTls {
 
 export const followUpScopes = ["commit", "failure"] as const;
 
-/** How later messages continue what a webhook's first request made (core/message/webhook/webhook-thread.ts). */
+/** How later messages continue what a webhook's first request created (core/message/webhook/webhook-thread.ts). */
 export interface FollowUp {
   readonly per: (typeof followUpScopes)[number];
   /** CEL over `answer`, by the value's name. */
@@ -50,10 +50,10 @@ export interface FollowUpRequest {
   readonly body: string;
 }
 
-/** A webhook with every default filled in. Secrets are only named here, and read when a message is sent. */
+/** A webhook with every default filled in. Secrets are only referenced here, and are read when a message is sent. */
 export interface WebhookConfig {
   readonly type: "webhook";
-  /** A template; scheme and host are written out in it. "" if `urlSecret` is set. */
+  /** A template with a literal scheme and host. "" if `urlSecret` is set. */
   readonly url: string;
   /** Set if the URL is in a Secret. Such a URL is not a template. */
   readonly urlSecret: SecretReference | null;
@@ -75,7 +75,7 @@ export interface WebhookConfig {
   readonly followUp: FollowUp | null;
   /** A template of plain text, whose result the other templates read. */
   readonly channel?: string;
-  /** Ids in the receiver's chat, by logins on the git host in lower case. Absent if there are none. */
+  /** Maps lowercase logins on the git host to ids in the receiver's chat. Absent if there are none. */
   readonly mentions?: Readonly<Record<string, string>>;
   /** The id or name of a group in the receiver's chat. */
   readonly mentionGroup?: string;
@@ -84,7 +84,7 @@ export interface WebhookConfig {
   readonly timeoutMs: number;
 }
 
-/** False for methods whose requests have no body (RFC 9110 §9.3.1: a body has no meaning, and some servers refuse it). */
+/** False for methods whose requests have no body (RFC 9110 §9.3.1: a body has no meaning, and some servers reject it). */
 export function methodHasBody(method: WebhookMethod): boolean {
   return method !== "GET" && method !== "HEAD";
 }

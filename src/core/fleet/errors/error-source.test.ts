@@ -12,11 +12,11 @@ test.each([
   [{ options: { downstreamResources: [{ kind: "ConfigMap", name: "a" }] } }, false],
   [{ options: { helm: { valuesFrom: [{ configMapKeyRef: { name: "a" }, secretKeyRef: null }] } } }, false],
   [{ valuesHash: "abc" }, false],
-])("whether a Secret feeds %j: %s", (spec, hasSecretValues) => {
+])("whether %j takes values from a Secret: %s", (spec, hasSecretValues) => {
   expect(takesValuesFromSecret(spec)).toBe(hasSecretValues);
 });
 
-test("a BundleDeployment counts as fed until it runs well without the Secret", () => {
+test("a BundleDeployment counts as using a Secret until it is healthy without the Secret", () => {
   const deployments = new SecretValueTracker();
   const follow = (options: object, [wanted, applied]: string, deployed: string) =>
     deployments.observe("BundleDeployment", {
@@ -33,7 +33,7 @@ test("a BundleDeployment counts as fed until it runs well without the Secret", (
   expect(follow({}, "dc", "False")).toBe(false);
 });
 
-test("a Cluster's templateValues feed what is on that cluster, and the Bundles that can target it", () => {
+test("a Cluster's templateValues count as secret for its BundleDeployments, and for the Bundles that can target it", () => {
   const objects = new SecretValueTracker();
   const cluster = (namespace: string, templateValues: object) =>
     objects.observe("Cluster", { metadata: { namespace, name: "oslo" }, spec: { templateValues } });
@@ -51,7 +51,7 @@ test("a Cluster's templateValues feed what is on that cluster, and the Bundles t
   expect(bundleIn("team-b")).toBe(true);
 });
 
-test("the command holds nothing that a shell would run", () => {
+test("the kubectl command contains nothing that a shell would execute", () => {
   expect(newDeploymentErrorSource({ metadata: { name: "a; rm x" } }, true).object).toContainEqual({
     "-A": true,
     "--field-selector": "metadata.name=NAME",

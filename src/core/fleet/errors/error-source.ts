@@ -43,20 +43,21 @@ export function hasTemplateValues(clusterSpec: RawObject): boolean {
 }
 
 /**
- * Finds the objects that get secret values, which their errors may quote. The values come from a Secret, or from a
- * Cluster's `templateValues`. Fleet does not show which bundles use `templateValues`, so they count for every bundle on the
- * cluster. `observe` must get the Clusters before the other kinds.
+ * Tracks the objects that get secret values, which their errors may quote. The values come from a Secret, or from a Cluster's
+ * `templateValues`. Fleet does not show which bundles use `templateValues`, so they count for every bundle on the cluster. Call
+ * `observe` for the Clusters before the other kinds.
  */
 export class SecretValueTracker {
   /**
-   * The uids of the BundleDeployments that get such values, or did until recently. When a commit removes `valuesFrom`, the spec changes
-   * first. The old error stays until the agent answers, and the live resources keep the values until it has applied the commit.
+   * The uids of the BundleDeployments that get such values, or did until recently. When a commit removes `valuesFrom`, the spec
+   * changes first. The old error stays until the agent updates the status, and the live resources keep the values until it has
+   * applied the commit.
    */
   readonly #deployments = new Set<string>();
   /** The names of the Clusters that have `templateValues`, by namespace. A deleted Cluster stays, as its errors outlive it. */
   readonly #clusters = new Map<string, Set<string>>();
 
-  /** Takes each version of an object in order. Returns true if its errors may quote a secret value. */
+  /** Call this for each version of an object, in order. Returns true if the object's errors may quote a secret value. */
   observe(kind: string, object: RawObject): boolean {
     const [metadata, spec] = [toObject(object["metadata"]), toObject(object["spec"])];
     if (kind === "BundleDeployment") return this.#observeDeployment(metadata, spec, toObject(object["status"]));

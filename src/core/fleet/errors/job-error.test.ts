@@ -35,7 +35,7 @@ test.each<[string, JobError["cause"], string | undefined]>([
   expect(isRetryableJobError(message)).toBe(cause !== "fleetYaml" && cause !== "unknown");
 });
 
-test("each of the errors that Fleet 0.17 joins has its own folder, and one that stays keeps all from passing", () => {
+test("each of the errors that Fleet 0.17 joins has its own folder, and one permanent error makes the Job not retryable", () => {
   const message = `apps/cache: ${ofChart}${index}, error code: 503\napps/cart: failed to process bundle: fleet.yaml: ${invalid}`;
   expect(parseJobErrors(message)).toEqual([
     { cause: "server", folder: "apps/cache" },

@@ -1,10 +1,10 @@
 import { splitJoinedErrors } from "./joined-errors.ts";
 
-/** One thing that has made Fleet's Job fail. Up to Fleet 0.16 a Job shows only one. */
+/** One error of a failed Fleet Job. Up to Fleet 0.16 a Job shows only one. */
 export interface JobError {
   /**
    * - clone: Fleet cannot get the commit.
-   * - server: the API server or the server of a chart is plainly out of order.
+   * - server: the API server or the server of a chart is clearly unavailable.
    * - chart: the chart that a fleet.yaml names cannot be fetched. Its server, address, version or credentials may be the reason.
    * - dependency: the same for a chart that a Chart.yaml of the repository names.
    * - fleetYaml: a fleet.yaml cannot be read.
@@ -17,18 +17,18 @@ export interface JobError {
 /** The errors of Fleet's cloner, and of a poll for a revision or branch that does not exist. */
 const cloneError = /failed to (?:clone (?:main )?repo|reset clone dir|resolve revision)|commit not found for (?:revision|branch)/;
 
-// Servers fail in too many ways to list. So a failed fetch is known by the step that Fleet names before the cause.
+// Servers fail in too many ways to list, so a failed fetch is recognized by the step that Fleet names before the cause.
 
 /** Fleet also "retrieves" a chart whose folder is missing from the repository. Only an address has a host or a scheme. */
 const chartFetchError =
   /failed to (?:add directory for chart|resolve URL of)|downloading OCI chart|retrieving file from \\?"[-\w@]+[.:]/;
-/** Fleet keeps a fetched chart below `.chart`. Its dependencies are named by no Chart.yaml of the repository. */
+/** Fleet keeps a fetched chart under `.chart`. Its dependencies are not listed in any Chart.yaml of the repository. */
 const fetchedChartError = /loading directory \.chart\/.{1,1000}?updating helm dependencies/;
-/** This step first loads the chart's own files. Helm's errors about those, such as a broken values.yaml, are no failed fetch. */
+/** This step first loads the chart's own files. Helm's errors about those, such as a broken values.yaml, are not fetch errors. */
 const dependencyError =
   /updating helm dependencies: (?!cannot load|validation|chart file|directory|error (?:reading|unpacking|evaluating))/;
 
-/** Fleet names no step before an error of the API server. A Bundle that is too large or invalid is the fault of its files. */
+/** Fleet names no step before an error of the API server. A Bundle that is too large or invalid is not a server error. */
 const apiServerError = new RegExp(
   [
     "etcdserver: (?!request is too large)|code = Unavailable|apiserver is shutting down|request did not complete within",
@@ -59,11 +59,11 @@ const causes = [
 /** Up to Fleet 0.13 the error is a line of the Job's log, in which each quote has a backslash. */
 const quotedFolder = /(?:reading resources for|existing fleet\.yaml in|walking path|for bundle in path) \\?"([^"\\]{1,500})\\?"/;
 
-/** Reads the whole error of a failed Job (fleet-facts §1.5). The result is never empty. */
+/** Parses the whole message of a failed Job (fleet-facts §1.5). The result is never empty. */
 export function parseJobErrors(message: string): readonly JobError[] {
   return (splitJoinedErrors(message) ?? [{ location: "", error: message }]).map(({ location, error }) => {
     const [cause = "unknown"] = causes.find(([, pattern]) => pattern.test(error)) ?? [];
-    // Before any other error, Fleet names the Bundle that it could not write.
+    // For any other error, the prefix names the Bundle that Fleet could not write, and not a folder.
     const rawFolder =
       error.startsWith("failed to process bundle: ") && location !== "" ? location : quotedFolder.exec(error)?.[1];
     return { cause, folder: rawFolder?.replaceAll(/^(?:\.?\/)+|\/+$|^\.$/g, "") };
@@ -86,7 +86,7 @@ export function isErrorOnlyInJobLog(message: string): boolean {
 
 const hostInUrl = /(?::\/\/(?:[^\s/@]{1,200}@)?|\bgit@)([-\w.]{0,252}\w)/;
 
-/** The host that the Job could not use; "" if the error has no address. undefined if the Job has failed for something else. */
+/** The host that the Job could not use; "" if the error has no address; undefined if the Job failed for another reason. */
 export function findFailedServer(message: string): string | undefined {
   return isRetryableJobError(message) ? (hostInUrl.exec(message)?.[1]?.toLowerCase() ?? "") : undefined;
 }

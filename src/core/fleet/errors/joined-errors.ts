@@ -1,4 +1,4 @@
-// From version 0.17, Fleet's Job goes on after a bundle that it cannot read or write, and joins the errors with line ends.
+// From version 0.17, Fleet's Job continues after a bundle that it cannot read or write, and joins the errors with newlines.
 
 /** Separates the errors in one line. A semicolon would be ambiguous, because errors contain semicolons. */
 export const errorSeparator = " • ";

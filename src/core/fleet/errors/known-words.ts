@@ -1,6 +1,6 @@
 /**
- * The words of the errors of Kubernetes' validation, Helm and Fleet, in lower case. There are too many sentences to list them,
- * and each CRD adds its own, but they are made of few words. A password, a key or an address is none of them.
+ * The words in the errors of Kubernetes' validation, Helm and Fleet, in lower case. There are too many sentences to list, and
+ * each CRD adds its own, but they use few words. A password, a key or an address is not among these words.
  */
 const words = `
 a able about above absolute accepted access account accumulating accumulation action active activedeadlineseconds actual add

@@ -21,7 +21,7 @@ test.each([
   "Job Failed. failed: 1/1",
   "PVC is not Bound. phase: Pending",
   "Pod is in the Pending phase",
-])("a Secret changes nothing about Fleet's words for what is not ready, live or from a recording: %s", (detail) => {
+])("Fleet's not-ready messages are not redacted, live or from a recording: %s", (detail) => {
   expect(read(detail, true)).toBe(read(detail, false));
   expect(read(sanitizeError(detail, true), true)).toBe(read(detail, false));
 });
@@ -30,6 +30,6 @@ test.each(["Pending termination: 1", "Pending termination: [withheld]"])("%s is 
   expect(read(detail, true)).toBe("Deployment shop/web: new Pods are not ready");
 });
 
-test("a number does not pass for a count behind an unknown word", () => {
+test("a number after an unknown word is not mistaken for a count", () => {
   expect(sanitizeError("frobnicating zq7 replicas: 4711", true)).not.toContain("4711");
 });

@@ -8,27 +8,24 @@ const values = ["", " 4 ", '": ', "'", "`", "\\", "}", "]", "}]: ", "\n", ", ", 
   (middle) => `zq7${middle}zq7`,
 );
 
-describe.each(Object.entries({ ...quotingErrors, ...dumpingErrors }))(
-  "%s, where a Secret feeds the bundle",
-  (_, { text, stays }) => {
-    test("loses the value", () => {
-      for (const value of values) expect(sanitizeError(text(value), true), text(value)).not.toContain("zq7");
-    });
+describe.each(Object.entries({ ...quotingErrors, ...dumpingErrors }))("%s, if the bundle uses a Secret", (_, { text, stays }) => {
+  test("redacts the value", () => {
+    for (const value of values) expect(sanitizeError(text(value), true), text(value)).not.toContain("zq7");
+  });
 
-    test.each(["tulip7Orbit", "maple 4 Comet", "hunter2"])("keeps the resource, the field and the cause beside %s", (value) => {
-      const read = sanitizeError(text(value), true);
-      for (const part of stays) expect(read).toContain(part);
-      expect(read).toContain("[withheld]");
-      for (const part of value.split(" ").filter((it) => it.length > 1)) expect(read).not.toContain(part);
-    });
+  test.each(["tulip7Orbit", "maple 4 Comet", "hunter2"])("keeps the resource, the field and the cause around %s", (value) => {
+    const read = sanitizeError(text(value), true);
+    for (const part of stays) expect(read).toContain(part);
+    expect(read).toContain("[withheld]");
+    for (const part of value.split(" ").filter((it) => it.length > 1)) expect(read).not.toContain(part);
+  });
 
-    test("stays the same if it is read again", () => {
-      for (const read of values.map((it) => sanitizeError(text(it), true))) expect(sanitizeError(read, true)).toBe(read);
-    });
-  },
-);
+  test("is unchanged by a second redaction", () => {
+    for (const read of values.map((it) => sanitizeError(text(it), true))) expect(sanitizeError(read, true)).toBe(read);
+  });
+});
 
-test("a value of known words is withheld wherever a form says that it is a value", () => {
+test("a value that consists of known words is redacted wherever a pattern identifies it as a value", () => {
   const forms = ["an invalid value", "a range without quotes", "a chart's schema", "YAML of another type"];
   for (const form of forms) expect(sanitizeError(quotingErrors[form]?.text("default secret"), true)).not.toContain("default");
 });
@@ -37,7 +34,7 @@ describe.each([
   "execution error at (web/templates/cm.yaml:3:4)",
   'template: web/templates/cm.yaml:3:4: executing "web/templates/cm.yaml" at <fail $text>: error calling fail',
   'admission webhook "policy.example.com" denied the request',
-])("in the words after %s", (start) => {
+])("in the text after %s", (start) => {
   test.each([
     'Password "zq7": too short',
     'credentials "zq7" not found',
@@ -45,7 +42,7 @@ describe.each([
     "zq7: Invalid value",
     "the pin must be greater than 4711",
     'unknown field "zq7"',
-  ])("a value does not pass for a name, a field or a limit: %s", (words) => {
+  ])("a value is not mistaken for a name, a field or a limit: %s", (words) => {
     const read = sanitizeError(`${start}: ${words}`, true);
     expect(read).toContain(start);
     expect(read).not.toMatch(/zq7|4711/);
@@ -64,7 +61,7 @@ test("a number that is the key of a list's entry is withheld", () => {
   );
 });
 
-test("no random value passes in any form, and a second reading changes nothing", () => {
+test("no random value leaks through any pattern, and a second redaction changes nothing", () => {
   const forms = fc.constantFrom(...Object.values({ ...quotingErrors, ...dumpingErrors }));
   const middle = fc.string({ unit: fc.constantFrom(..."\"'`\\{}[]():,;. \n-/=1a".split(""), "must ", "value") });
   fc.assert(
@@ -94,7 +91,7 @@ test.each([
   "not installed: timed out waiting for the condition",
   "deployment.apps shop/web [progressing] Deployment does not have minimum availability., Available: 0/1",
   'ReplicaSet "web-ddd8c889b" has timed out progressing.',
-])("an error without a value passes whole: %s", (error) => {
+])("an error without a value is kept whole: %s", (error) => {
   expect(sanitizeError(error, true)).toBe(error);
 });
 
@@ -117,7 +114,7 @@ describe("where no Secret is involved", () => {
     'Secret in version "v1" cannot be handled as a Secret: zq7',
     'secrets "db" is forbidden: zq7 is too weak',
     'admission webhook "a.example.com" denied the request: resource Secret/shop/db was blocked: zq7',
-  ])("a resource of kind Secret is still guarded: %s", (error) => {
+  ])("a resource of kind Secret is still redacted: %s", (error) => {
     expect(sanitizeError(error, false)).toMatch(/^(?!.*zq7).*\[withheld\]/);
   });
 
@@ -158,7 +155,7 @@ describe("where no Secret is involved", () => {
   });
 });
 
-test("a summary keeps its first count, because it does not show what feeds the bundles that it quotes", () => {
+test("a summary keeps only its first count, because it does not show whether the bundles that it quotes use a Secret", () => {
   expect(sanitizeError("ErrApplied(2) [Cluster fleet-default/c1: zq7]; NotReady(1) [Cluster fleet-default/c2]", false)).toBe(
     "ErrApplied(2)",
   );

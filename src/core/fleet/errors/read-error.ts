@@ -8,12 +8,10 @@ import { stripTokens } from "./strip-tokens.ts";
 
 declare const isSanitized: unique symbol;
 
-/**
- * An error of one of Fleet's objects, with only what may leave the cluster (docs/reference/errors.md). Only this file makes one.
- */
+/** An error of a Fleet object, reduced to what may leave the cluster (docs/reference/errors.md). Only this file creates one. */
 export type ErrorText = string & { readonly [isSanitized]: true };
 
-/** What is known of the object that has an error. */
+/** Describes the object that has an error. */
 export interface ErrorSource {
   /** True if the error may quote a Secret's values, whatever it is about. */
   readonly mayQuoteSecret: boolean;
@@ -30,7 +28,7 @@ const readMax = 1_000_000;
 const summary =
   /\b(?:ErrApplied|NotReady|Modified|OutOfSync|Pending|WaitApplied|WaitingForDependency|Missing|Orphaned)\(\d+\)(?= \[)/;
 
-/** The ways in which Kubernetes, Helm and Fleet say that an error is about a Secret. */
+/** Matches the errors of Kubernetes, Helm and Fleet that are about a Secret. */
 const aboutSecret =
   /(?<![\w./-])(?:Secret(?: \\*"(?![-a-z0-9.]{1,253}\\*" not found)| in version| [-a-z0-9]+\/|\/|\.(?:data|stringData))|secret\.v1 |v1\.Secret\b|secrets \\*"[^"]{0,254}" is forbidden)|\b[kK]ind\\*"?[=: ] ?\\*"?Secret\b|\bResource=secrets\b|handled as a Secret\b/;
 
@@ -77,7 +75,7 @@ function rewordDetail(detail: string): string {
 
 /**
  * Reduces an error to the text that may leave the cluster. Printed objects and tokens are always removed. If the error may quote
- * a Secret, only its recognised parts are kept. Fleet's `summary` is cut after its first count, because it does not show whether
+ * a Secret, only its recognized parts are kept. Fleet's `summary` is cut after its first count, because it does not show whether
  * the bundles that it quotes use a Secret.
  */
 export function sanitizeError(raw: unknown, mayQuoteSecret: boolean): string {
@@ -95,7 +93,9 @@ export function sanitizeError(raw: unknown, mayQuoteSecret: boolean): string {
   );
 }
 
-/** Shortens a recognised text at the end of a clause. A recording is filtered again when read, and half a form would be lost. */
+/**
+ * Truncates a redacted text at the end of a clause. A recording is redacted again when read, and half a pattern would not match.
+ */
 function truncateRedacted(redacted: string): string {
   if (redacted.length <= limits.conditionMessageMax) return redacted;
   const start = redacted.slice(0, limits.conditionMessageMax - withheldPlaceholder.length);

@@ -7,7 +7,7 @@ const errors = readFileSync(new URL("../../../../test/support/samples/everyday-e
   .filter((it) => it !== "" && !it.startsWith("#"));
 const values = ["zq7", "zq7 4711 Zq7", "zq7.example.com:4711", "zq7 is not zq7", "zq7: it is too long, zq7: expected zq7"];
 
-test.each(errors)("the cause stays and the value goes, also behind an unknown word: %s", (line) => {
+test.each(errors)("the cause is kept and the value is redacted, also after an unknown word: %s", (line) => {
   const marked = line.replaceAll("\\n", "\n");
   for (const start of ["", "frobnicating zq7 went awry: "]) {
     for (const value of values) {
@@ -26,6 +26,6 @@ test.each([
   "frobnicating got zq7, the secret token",
   'frobnicating zq7: Password "secret-token": too short',
   "frobnicating zq7/templates/secret-token",
-])("a value does not pass for a sentence or a form behind an unknown word: %s", (error) => {
+])("a value after an unknown word is not mistaken for a sentence or a safe pattern: %s", (error) => {
   expect(sanitizeError(error, true)).not.toMatch(/secret|token|zq7/);
 });

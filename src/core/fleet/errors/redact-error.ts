@@ -20,11 +20,11 @@ const word = /[A-Za-z][-\w'/]*(?=[:,;.!)\]]*(?:$|\s))/y;
 const clauseEnd = /[:,;.!](?=$|[\s:,;.)\]]) *|\n\s*(?:[-*] )?| && /y;
 const filler = /[ \t]+|(?<=^|\s)[[(](?!withheld)|[)\]](?=$|[\s:,;.)\]])/y;
 
-/** The start of a rule of Kubernetes' validation. It is kept even if the rule goes on with an unknown word. */
+/** The start of a Kubernetes validation rule. It is kept even if the rule continues with an unknown word. */
 const rule = /^(?:must|may|should|cannot) /;
 /** Kubernetes' examples and regular expression, which are longer than the rule that they explain. */
 const examples = / \(e\.g\. .{0,200}?regex used for validation is '[^']*'\)/g;
-/** The words that can follow the subject of a sentence. If the subject is withheld, reading can continue at such a word. */
+/** The words that can follow the subject of a sentence. If the subject is redacted, the scan can resume at such a word. */
 const predicate =
   /(?:is|are|was|were|has|have|does|did|must|may|should|cannot|could|not|already|exceeds|exists|requires|because|failed) /y;
 const clauseStart = /(?<=[:,;.] |\n\s{0,9}(?:[-*] )?| [[(])/y;
@@ -35,13 +35,12 @@ const passesMax = 5;
 const ruleTerm = /`[A-Za-z.]{1,63}`|'(?:Always|Never|OnFailure|None|ClusterIP|NodePort|LoadBalancer|Exists|In|NotIn|Recreate)'/y;
 
 /**
- * Reads an error from left to right, and keeps only what it knows: the forms that name a resource, a field or a cause, and
- * clauses that consist of known words. All else becomes `[withheld]`. Reading the result again changes nothing, so a recording
- * can hold it.
+ * Scans an error from left to right, and keeps only the patterns that name a resource, a field or a cause, and clauses that
+ * consist of known words. Everything else becomes `[withheld]`. The function is idempotent, so a recording can hold its result.
  */
 export function redactError(error: string): string {
   let text = redactRejectedNames(error.replaceAll(examples, "").replaceAll(dumpPlaceholder, withheldPlaceholder));
-  // Once a value with quotes or line ends is removed, the text around it may be read differently. So repeat until it is stable.
+  // Once a value with quotes or newlines is removed, the text around it may be parsed differently. So repeat until it is stable.
   for (let passes = 0; passes < passesMax; passes += 1) {
     const kept = redactOnce(text);
     if (kept === text) return kept;
@@ -56,7 +55,7 @@ interface RedactionInput {
   readonly freeTextStart: number;
 }
 
-/** Where reading starts, and the forms that are kept from there on. */
+/** Where a scan starts, and the patterns that are kept from there on. */
 interface ScanStart {
   readonly index: number;
   readonly safe: RegExp;
@@ -136,7 +135,7 @@ function matchKnownWord(text: string, index: number): string | undefined {
   return found !== undefined && isKnownWord(found) ? found : undefined;
 }
 
-/** Reads up to the first unknown part. */
+/** Scans up to the first unknown part. */
 function scanKnownPart({ text, freeTextStart }: RedactionInput, start: ScanStart): KnownPart {
   let known = "";
   let clause = "";
@@ -172,7 +171,7 @@ function getLeadingSpace(clause: string): string {
   return clause.startsWith(" ") ? " " : "";
 }
 
-/** Replaces a value by `[withheld]`. Double quotes stay, because the code that shortens errors finds a refused value by them. */
+/** Replaces a value by `[withheld]`. Double quotes stay, because the code that shortens errors finds a rejected value by them. */
 function maskValue(found: string | undefined): string | undefined {
   if (found === undefined || found === '""') return found;
   return found.startsWith('"') ? `"${withheldPlaceholder}"` : withheldPlaceholder;

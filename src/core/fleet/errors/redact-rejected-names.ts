@@ -6,10 +6,10 @@ const quoted = raw`"((?:[^"\\]|\\.)+)"`;
 /** The value of a list's key in server-side apply, as in `[port="http"]`. Only the values of `name` and `protocol` are kept. */
 const listKey = /(?<=[[,](?!name=|protocol=)\w{0,63}=)(?:"(?:[^"\\]|\\.)*"|\d+(?=[,\]]))/g;
 
-/** A quota refuses an amount, and prints it in one word with its field: `limits.cpu=4`. */
+/** A quota rejects an amount, and prints it in one word with its field: `limits.cpu=4`. */
 const amount = /(?<=\b(?:limits|requests)\.[-a-z]{3,20}=)\d[\w.]*/g;
 
-/** The ways in which a value is refused. A namespace is refused if it is missing, is being deleted, or may not be used. */
+/** The messages that reject a value. A namespace is rejected if it is missing, is being deleted, or may not be used. */
 const rejection = new RegExp(
   [
     raw`(?:(?:Invalid|Unsupported|Duplicate) value:|invalid resource name|(?:invalid|the|get|update) namespace|namespaces|provided object) ${quoted}`,
@@ -19,11 +19,11 @@ const rejection = new RegExp(
   "g",
 );
 
-/** The number of refused values that are replaced, since each takes a pass over the text. A refused name is listed first. */
+/** The number of rejected values that are replaced, since each takes a pass over the text. A rejected name is listed first. */
 const rejectedNamesMax = 20;
 
 /**
- * Withholds each value that was refused as a name, a namespace or a key. The error repeats such a value in places where
+ * Redacts each value that was rejected as a name, a namespace or a key. The error repeats such a value at positions where
  * `redactError` would keep it as an ordinary name.
  */
 export function redactRejectedNames(error: string): string {

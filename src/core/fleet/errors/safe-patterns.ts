@@ -26,13 +26,13 @@ const manager = raw`"[-\w./]{1,128}"(?: with subresource "[a-z]{1,30}")?(?: usin
 const rejection = raw`(?:Invalid|Required|Unsupported|Duplicate) value|Forbidden|Not found|Too (?:long|many)|field not declared`;
 const invalidObject = raw`${kind}${group} "${name}?" is invalid`;
 
-/** The comma before the next field in Kubernetes' list of refused fields. */
+/** The comma before the next field in Kubernetes' list of rejected fields. */
 export const beforeNextField = new RegExp(raw`, (?=(?:${path}|<nil>|\[\]): (?:${rejection}|Internal error)|${placeholder}: )`);
 
 const bundleState = "(?:Ready|NotReady|WaitApplied|ErrApplied|OutOfSync|Pending|Modified|WaitingForDependency)";
 const dependency = raw`${name} \(state: ${bundleState}, accepted: ${bundleState}(?:, ${bundleState}){0,8}\)`;
 
-/** The forms that are kept even in free text (`beforeFreeText`). A secret value is very unlikely to look like one of them. */
+/** The patterns that are kept even in free text (`beforeFreeText`). A secret value is very unlikely to match one of them. */
 const unambiguous = [
   invalidObject,
   raw`resource ${kind}/${name}?/${name}(?= )`,
@@ -47,7 +47,7 @@ const unambiguous = [
   raw`'validation (?:error|failure)|[Rr]ule\s+${policy}(?:\[\d\])?\s+failed\s+at\s+path\s+/(?:spec|metadata|data)/[-\w./]{0,500}'?`,
 ];
 
-/** The forms that a secret value can have by chance. They are kept only if the text before them is recognised. */
+/** The patterns that a secret value can match by chance. They are kept only if the text before them is recognized. */
 const ambiguous = [
   raw`${kind}${group} "${name}"(?=: | not found| in namespace | has timed out| is progressing)`,
   raw`[a-z]{2,62}s${group} "${name}"(?= not found)`,
@@ -59,7 +59,7 @@ const ambiguous = [
   raw`${chartFile}|values(?::\d+){1,2}`,
 ];
 
-/** How Fleet says that a resource is not ready. A value can have these forms by chance too. */
+/** Fleet's messages for a resource that is not ready. A value can match these by chance too. */
 const progress = [
   raw`(?:[Rr]eplicas|Available|Ready|[Uu]pdated|Current|Labelled|failed|Pending termination): \d{1,9}(?:/\d{1,9})?`,
   raw`Job in progress\. success: ?\d{1,9}, active: \d{1,9}`,
@@ -67,7 +67,7 @@ const progress = [
   raw`Missing \.status\.(?:desiredNumberScheduled|observedGeneration)`,
 ];
 
-/** The forms that name a resource. */
+/** The patterns that name a resource. */
 const resources = [
   raw`[a-z]{2,62}s${group} "${name}"(?= is forbidden| already exists|: the object has been modified)`,
   raw`(?:secrets|configmaps|namespaces|serviceaccounts?|services?) "${name}"(?= not found)`,
@@ -84,7 +84,7 @@ const resources = [
   raw`^[a-z0-9]{1,63}${group} ${qualifiedName} (?:(?:\[?(?:progressing|error|failed),?){1,2}\]|modified|missing|extra|is not owned by us)`,
 ];
 
-/** The forms that name a field, or a place in a chart. */
+/** The patterns that name a field, or a location in a chart. */
 const fields = [
   raw`(?<=: )${path}(?= in body )`,
   raw`(?:unknown|duplicate|missing required) field "${path}"(?: in (?:io|com)\.[\w.]{1,253})?`,
@@ -110,7 +110,7 @@ const fields = [
   raw`${afterTemplateLine}(?:function "\w{1,63}" not defined|undefined variable "\$\w{1,63}")`,
 ];
 
-/** The forms of causes whose names and numbers come from the cluster or from a schema, and not from a chart's values. */
+/** The patterns of causes whose names and numbers come from the cluster or from a schema, and not from a chart's values. */
 const causes = [
   raw`dependent bundle\(s\) are not ready: \[[-a-z0-9. ]{0,1000}\]`,
   raw`waiting for dependent bundle\(s\) to reach an accepted state: ${dependency}(?:; ${dependency}){0,50}`,
@@ -142,7 +142,7 @@ const causes = [
 
 /**
  * Causes that are kept even among unknown words. They include the phrases by which `core/verdict` distinguishes a temporary error
- * from a permanent one, so that withholding changes no verdict.
+ * from a permanent one, so that redaction changes no verdict.
  */
 const phrases = [
   "field is immutable|unknown field|field not declared in schema|failed to create typed patch object|illegal base64 data",
@@ -152,21 +152,22 @@ const phrases = [
   "no such file or directory'?|nil pointer evaluating",
 ].join("|");
 
-/** Joins forms into one pattern. A form is a part of an error that is kept unchanged. It must end where a word can end. */
+/** Joins patterns into one regular expression. A match is kept unredacted, and must end at a word boundary. */
 const joinPatterns = (patterns: readonly string[]) => new RegExp(raw`(?:${patterns.join("|")})(?=$|[\s:,;.)\]])`, "y");
 
 const withheld = `"?${placeholder}"?`;
 const specific = [...causes, ...unambiguous, ...resources, ...fields, phrases, withheld];
 
-/** All forms. The first match wins. `progress` is first, because `Pending termination: 1` also begins like a kind and a name. */
+/**
+ * All patterns. The first match wins. `progress` is first, because `Pending termination: 1` also begins like a kind and a name.
+ */
 export const safePattern = joinPatterns([...progress, ...specific, ...ambiguous]);
 
-/** The forms that are kept even after an unknown word. */
 export const safeAfterUnknownWord = joinPatterns(specific);
 
 /**
- * The colon after which an error has free text, written by a chart or an admission webhook. Most forms are unsafe there:
- * `Password "x": too short` would be taken for a resource and its name.
+ * The colon after which an error has free text, written by a chart or an admission webhook. Most patterns are unsafe there:
+ * `Password "x": too short` would be mistaken for a resource and its name.
  */
 export const beforeFreeText =
   /(?<=execution error at \([^()\s]{1,500}\)|error calling (?:fail|required)|denied (?:the )?request):/;
@@ -181,7 +182,7 @@ export const beforeUnquotedValue = new RegExp(
   "y",
 );
 
-/** The places at which a tool's own text certainly continues after a value: the next refused object or field, or a cause. */
+/** The positions at which a tool's own text certainly resumes after a value: the next rejected object or field, or a cause. */
 export const resumePoint = new RegExp(
   raw`(?:${[
     invalidObject,

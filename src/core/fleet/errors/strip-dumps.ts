@@ -31,7 +31,7 @@ const plainValue = /&?(?:value\.valueUnstructured|intstr\.IntOrString)\{[^{}[\]]
 const yamlDump =
   /(?:(?<=as helm values: )|(?<=^|\s)(?=(?:apiVersion: [\w./-]+|kind: [A-Z]\w+|(?:stringD|d)ata:)(?:\r?\n|(?:\\r)?\\n)))[^]*?(?=, error (?:converting YAML|unmarshaling JSON)|, yaml: |$)/;
 
-/** Kubernetes ends the refusal to change a Pod or a claim with a diff of the live spec. */
+/** When Kubernetes rejects a change of a Pod or a PersistentVolumeClaim, the error ends with a diff of the live spec. */
 const diff = /\n(?:[ \u00a0]{0,9}&?[a-z]{1,30}\.[A-Z]\w{1,63}\{\n|@@ -\d)[^]*/;
 
 /** Replaces each object that an error prints. Such a dump shows more than the wrong field, and may have data from the cluster. */
@@ -55,8 +55,8 @@ function findMatchEnd(pattern: RegExp, text: string, start: number): number {
 }
 
 /**
- * The place after the bracket that closes a dump; the end of the text if there is none. A dump within a quoted text has its own
- * quotes escaped. Its first quote shows how deep it lies: each level doubles the backslashes and adds one.
+ * The index after the bracket that closes a dump; the end of the text if there is none. A dump within a quoted text has its own
+ * quotes escaped. Its first quote shows the nesting depth: each level doubles the backslashes and adds one.
  */
 function findDumpEnd(text: string, start: number): number {
   const isInQuotes = text[start - 1] === '"' && text[start - 2] !== "\\";

@@ -23,7 +23,7 @@ test.each([
   ["targets were added", [""], ["shop: a > z"]],
   ["they were taken out", ["a", "z"], ["shop: "]],
   ["no history is kept", ["", "a", "z"], ["shop: a > z > (others)"]],
-])("a former target is no stage: %s", (_name, unkept, stages) => {
+])("a retired target is not a stage: %s", (_name, unkept, stages) => {
   const histories = ["a", "z", ""]
     .map((target, targetIndex) => sampleHistory({ target, targetIndex }))
     .map((it): RolloutHistory => (unkept.includes(it.target) ? { ...it, current: { ...it.current, state: "unknown" } } : it));
@@ -54,7 +54,7 @@ test("a tenant's GitRepo is a stage of another namespace's app only with a grant
   expect(shown(...platform, { ...tenant, isGranted: true })).toEqual(["shop: dev > staging > prod"]);
 });
 
-test("a tenant without a grant does not describe a change that the platform knows", () => {
+test("a tenant without a grant does not describe a change that the platform's history has", () => {
   const commit = sampleHistory().current.commit;
   const titled = (title: string) => [{ ...samplePastRollout(1), commit, title, pullRequests: [] }];
   const histories = [sampleHistory({ namespace: "a", rollouts: titled("Theirs") }), sampleHistory({ rollouts: titled("Ours") })];
@@ -62,7 +62,7 @@ test("a tenant without a grant does not describe a change that the platform know
   expect(findHistoryChanges(histories.slice(0, 1), { commit }).map((it) => it.title)).toEqual(["Theirs"]);
 });
 
-test("without telling names, the GitRepo with a gate comes first", () => {
+test("if the names show no order, the GitRepo with a gate comes first", () => {
   const gate = { commit: "", state: "pending", healthyForMs: 1 } as const;
   expect(shown({ gitRepo: "blue" }, { gitRepo: "green", branch: "next", gate })).toEqual(["blue: green > blue"]);
 });
@@ -76,7 +76,7 @@ test.each([
   expect(shown({}, { gitRepo: "pay", ...other })).toHaveLength(2);
 });
 
-test("trouble comes first, and what is deleted last", () => {
+test("unhealthy apps come first, and deleted ones last", () => {
   const having = (gitRepo: string, outcome: "failed" | "deploying") => ({
     gitRepo,
     rollouts: [samplePastRollout(1, { outcome })],

@@ -16,7 +16,7 @@ export interface HistoryApp {
   /** The namespace of the app's first stage. */
   readonly namespace: string;
   readonly name: string;
-  /** In the order in which a change passes them. Never empty. */
+  /** In the order in which a change reaches them. Never empty. */
   readonly stages: readonly HistoryStage[];
   /** The worst state among its stages. */
   readonly state: StageState;
@@ -24,21 +24,21 @@ export interface HistoryApp {
 
 export type StageState = CurrentState | NonNullable<StageInFleet["state"]> | "silent";
 
-/** `present` and `trouble` are absent if the reader may not see GitRepos. */
+/** The live fields from `StageInFleet` are absent if the reader may not see GitRepos. */
 export interface HistoryStage extends Omit<StageInFleet, "state">, StageName {
   /** The app's name, and the stage's name as a label, a GitRepo's name or a folder gives it. */
   readonly named?: AppName | undefined;
   readonly history: RolloutHistory;
   readonly state: StageState;
-  /** See `Placed.step`. */
+  /** See `OrderedMember.step`. */
   readonly step: string;
   /** Set if the process that writes the stage's history is not running. Nothing is known of the time after this. */
   readonly unseenSinceMs?: number | undefined;
-  /** Absent if none of its clusters is known to be silent. */
+  /** Absent if none of its clusters is known to be offline. */
   readonly offlineClusters?: readonly OfflineCluster[] | undefined;
-  /** The stage as Fleet shows it, if silent clusters have changed `state` or `present`. */
+  /** The stage as Fleet shows it, if offline clusters have changed `state` or `present`. */
   readonly inFleet?: Pick<HistoryStage, "state" | "present"> | undefined;
-  /** Set in the answer about one cluster. `state` and `present` are then that cluster's. */
+  /** Set in the result of a query for one cluster. `state` and `present` are then that cluster's. */
   readonly onCluster?: StageOnCluster | undefined;
 }
 
@@ -73,7 +73,7 @@ export function restrictToStages(app: HistoryApp, stages: readonly HistoryStage[
   return stages.length === 0 ? [] : [{ ...app, stages, state: getWorstState(stages.map((it) => it.state)) }];
 }
 
-/** Apps in trouble come first, and deleted ones last. Apps of the same state are sorted by namespace and name. */
+/** Unhealthy apps come first, and deleted ones last. Apps of the same state are sorted by namespace and name. */
 export function sortAppsBySeverity(apps: readonly HistoryApp[]): readonly HistoryApp[] {
   return apps.toSorted(
     (one, other) =>
@@ -98,7 +98,10 @@ export function buildGitRepoApps(
   return sortAppsBySeverity(groups.map((it) => buildHistoryApp(it, (history, live) => getLiveStatus(history, live, present))));
 }
 
-/** The apps without their former targets. A former target's history is no longer written, while another of its GitRepo is. */
+/**
+ * The apps without their retired targets. A target is retired if its history is no longer written, while another history of its
+ * GitRepo is.
+ */
 export function buildCurrentApps(histories: readonly RolloutHistory[], present?: LiveStatus): readonly HistoryApp[] {
   const retired = new Set(listRetiredHistories(histories));
   return buildGitRepoApps(
@@ -107,14 +110,14 @@ export function buildCurrentApps(histories: readonly RolloutHistory[], present?:
   );
 }
 
-/** The histories of former targets, such as that of all clusters together before they had stages. */
+/** The histories of retired targets, such as that of all clusters together before they had stages. */
 export function listRetiredHistories(histories: readonly RolloutHistory[]): readonly RolloutHistory[] {
   const isWritten = (history: RolloutHistory) => history.current.state !== "unknown";
   const written = new Set(histories.filter(isWritten).map(getSourceKey));
   return histories.filter((it) => !isWritten(it) && written.has(getSourceKey(it)));
 }
 
-/** The former histories of all clusters together, of the GitRepos that these histories are about. */
+/** The retired histories of all clusters together, for the GitRepos that these histories are about. */
 export function listRetiredAllClusterHistories(
   histories: readonly RolloutHistory[],
   retired: readonly RolloutHistory[],
@@ -125,7 +128,7 @@ export function listRetiredAllClusterHistories(
 
 export { getSourceKey };
 
-/** True if nothing runs on the stage, or nobody knows what does. */
+/** True if nothing runs on the stage, or it is unknown what does. */
 export function hasHistoryEnded({ current }: RolloutHistory): boolean {
   return current.state === "removed" || current.state === "unknown";
 }
@@ -143,7 +146,7 @@ export function toAppMember(targets: readonly RolloutHistory[]) {
   return { namespace, gitRepo, repo, branch, paths, isPinned, isGranted, labels, app, isDivided, hasGate, targets, bundle };
 }
 
-/** What a reader knows of a stage beside its history. */
+/** The live information about a stage, in addition to its history. */
 export type LiveStageStatus = StageInFleet & Pick<HistoryStage, "unseenSinceMs" | "offlineClusters">;
 
 function getLiveStatus(
@@ -203,8 +206,8 @@ export function buildHistoryApp(
 }
 
 /**
- * Does not count a silent cluster as ready. If all are silent, nobody knows whether what was deployed still runs. `total` is the
- * number of clusters that the stage is about.
+ * Does not count an offline cluster as ready. If all are offline, it is unknown whether what was deployed still runs. `total` is
+ * the number of clusters that the stage is about.
  */
 export function applyOfflineClusters(
   { offlineClusters = [], ...stage }: HistoryStage,

@@ -41,7 +41,7 @@ test.each<[string, Partial<RolloutHistory>]>([
   ["on the same cluster", onOne],
   ["of another repository", { repo: "https://github.com/acme/other" }],
   ["of a tenant without a grant", { namespace: "team-a" }],
-])("the same folders %s are no stages", (_name, changes) => {
+])("the same folders %s are not stages", (_name, changes) => {
   expect(
     shown(bundledHistory("red", folders("a", "b"), onOne), bundledHistory("blue", folders("a", "b"), changes)).sort(),
   ).toEqual(["a", "a", "b", "b"]);
@@ -56,7 +56,7 @@ test("a GitRepo that a label calls an app stays one", () => {
   expect(shown(bundledHistory("house", folders("a", "b"), { labels: { app: "shop" } }))).toEqual(["shop"]);
 });
 
-test("trouble that only Fleet's counts show is told, and is no bundle's state", () => {
+test("a problem that only Fleet's counts show is reported, but is not the state of any bundle", () => {
   const fleet = { ready: 2, total: 3, isReadyOn: new Map() };
   const present = { counts: new Map([["fleet-default/platform", fleet]]), stoppedWriters: [] };
   const text = askHistory("status", [platformHistory], { present }).text();

@@ -30,9 +30,9 @@ export function listBundleHistories(parent: RolloutHistory): readonly RolloutHis
 }
 
 /**
- * The apps that people are shown: one for each bundle, with its stages in all GitRepos. `gitRepoApps` is the result of `appsOf`.
- * A GitRepo of one bundle keeps its app from there, unless another GitRepo has that bundle among several. A GitRepo with the
- * label `signalman.dev/app` keeps its app too, unless `dividesLabelled`.
+ * The apps that users see: one for each bundle, with its stages in all GitRepos. `gitRepoApps` is the result of
+ * `buildGitRepoApps`. A GitRepo of one bundle keeps its app from there, unless another GitRepo has that bundle among several. A
+ * GitRepo with the label `signalman.dev/app` keeps its app too, unless `dividesLabelled`.
  */
 export function buildBundleApps(
   gitRepoApps: readonly HistoryApp[],
@@ -102,7 +102,7 @@ function buildBundleMembers(
     });
 }
 
-/** Leaves out a removed bundle whose app runs as another bundle after a move of its folder. Both would compete for one name. */
+/** Excludes a removed bundle whose app runs as another bundle after its folder was moved. Both would compete for one name. */
 function excludeMovedBundles(members: readonly BundleMember[]): readonly BundleMember[] {
   const toKey = (it: BundleMember) => `${getSourceKey(it)} ${it.bundle.shortName} ${it.bundle.releaseNamespace}`;
   const isGone = (it: BundleMember) => it.targets.every((one) => hasHistoryEnded(one) || one.current.clusters.total === 0);
@@ -111,7 +111,7 @@ function excludeMovedBundles(members: readonly BundleMember[]): readonly BundleM
 }
 
 /**
- * What Fleet's present status means for one bundle. That status is about the whole GitRepo, so trouble that no bundle's history
+ * What Fleet's live status means for one bundle. That status is about the whole GitRepo, so a problem that no bundle's history
  * explains may belong to any bundle.
  */
 function getBundleLiveStatus(history: RolloutHistory, stage: HistoryStage): LiveStageStatus {
@@ -146,7 +146,7 @@ export function hasUnhealthyBundle(parent: RolloutHistory): boolean {
   return unhealthyCache.get(parent) === true;
 }
 
-/** The histories of the bundles with the `query` name, in any letter case. `isLoose`: the last words of a name are enough. */
+/** The histories of the bundles whose name is `query`, ignoring case. With `isLoose`, the last words of a name are enough. */
 export function findBundlesByName(
   query: string,
   apps: readonly HistoryApp[],

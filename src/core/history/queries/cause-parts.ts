@@ -1,13 +1,13 @@
 import { formatParenthesized } from "../../message/sentences/cause-first.ts";
 import type { StoredCause } from "../rollout-history.ts";
 
-/** A cause in the order of its line. Each part may be "". */
+/** The parts of a cause, in the order in which they appear in its line. Each part may be "". */
 export interface CauseParts {
-  /** Signalman's own words before the error, with their colon: `not ready since 12:03 UTC: `. */
+  /** Signalman's own text before the error, with its colon: `not ready since 12:03 UTC: `. */
   readonly prefix: string;
   /** The resource that the error begins with, with its colon: `Deployment.apps "web": `. */
   readonly resource: string;
-  /** What is wrong. Causes with the same fault belong together. */
+  /** What is wrong. Causes with the same problem belong together. */
   readonly problem: string;
   readonly places: string;
 }
@@ -15,7 +15,10 @@ export interface CauseParts {
 /** Kubernetes and Fleet name a resource by its kind, and then as `"web"` or as `shop/web`. */
 const resourceAtStart = /^[A-Z][\w.]* (?:"[^"]+"|[^\s/]+\/[^\s:]+): (?=.)/;
 
-/** A line has only a fault if an earlier version wrote it. Such a version may also have kept the fields of an older line. */
+/**
+ * If an earlier version wrote the line, all of it becomes `problem`. Such a version may also have kept the fields of an older
+ * line.
+ */
 export function splitCause({ cause, causeFields }: StoredCause): CauseParts {
   const { error = "", places = "" } = causeFields ?? {};
   const suffix = error + formatParenthesized(places);

@@ -4,13 +4,15 @@ import type { HistoryApp } from "./apps.ts";
 import { type HistoryChange, commitToChange, pullRequestToChange } from "./change.ts";
 import { getSourceTenant } from "../../app/same-app.ts";
 
-/** A change as a person names it. `repository` is the end of a repository's address in lower case, such as `acme/shop`, or "". */
+/**
+ * A change as a user specifies it. `repository` is the end of a repository's address in lower case, such as `acme/shop`, or "".
+ */
 export type ChangeQuery =
   | { readonly number: number; readonly repository: string }
   /** The beginning of a SHA in lower case, or the whole version of a chart. */
   | { readonly commit: string };
 
-/** The changes that may be meant: one for each repository that has the number, or for each commit that has the prefix. */
+/** The changes that match the query: one for each repository that has the number, or for each commit that has the prefix. */
 export function findHistoryChanges(histories: readonly RolloutHistory[], query: ChangeQuery): readonly HistoryChange[] {
   const findIn = (history: RolloutHistory) =>
     "number" in query ? findPullRequests(history, query) : findCommits(history, query.commit);
@@ -26,7 +28,7 @@ function deduplicate(all: readonly HistoryChange[]): ReadonlyMap<string, History
   const found = new Map<string, HistoryChange>();
   const merges = new Set(all.filter((it) => it.number !== undefined).map((it) => it.commit));
   for (const change of all) {
-    // A merge commit is replaced by its pull request, because the history knows more about pull requests.
+    // A merge commit is replaced by its pull request, because the history has more information about pull requests.
     if (change.number === undefined && merges.has(change.commit)) continue;
     const key = `${change.repository} ${change.number ?? change.commit}`;
     if (!found.get(key)?.url) found.set(key, change);

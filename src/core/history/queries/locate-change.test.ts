@@ -86,7 +86,7 @@ describe("a pull request on one stage", () => {
     expect(states(two, stage([{ ...second, removedMs: third.startedMs - 1 }, third]))).toBe("createdAgain");
   });
 
-  test("is not known once the history is not kept any more", () => {
+  test("is not known once the history is no longer written", () => {
     const history = toReaderHistory({ history: stage([second]), last: { writer: "", sequence: 1, createdMs: 0 }, unkeptMs: 1 });
     expect(states(two, history)).toBe("notKept");
   });
@@ -106,7 +106,7 @@ describe("a commit without a pull request", () => {
   });
 });
 
-describe("a stage whose rollouts do not name the pull request", () => {
+describe("a stage whose rollouts do not list the pull request", () => {
   const staging = stage([first, second, third]);
   const runs = (number: number) => ({ running: { commit: commit(number), title: "", sinceMs: 0 } });
   const copy = rollout(9, { title: "Change 2 (#2)" });
@@ -132,7 +132,7 @@ test("the same number in two repositories is two pull requests, also in one GitR
   expect(states({ number: 2, repository: "me/shop" }, history)).toBe("");
 });
 
-describe("what one stage has and the next lacks", () => {
+describe("what one stage has and the next is missing", () => {
   const lacking = (...stages: readonly RolloutHistory[]) =>
     listStageGaps(appOf(...stages)).map((it) =>
       [...it.changes.map(({ title }) => title), ...(it.isComplete ? [] : ["?"])].join(", "),
@@ -144,18 +144,18 @@ describe("what one stage has and the next lacks", () => {
     expect(lacking(...stages)).toEqual(["Pushed, Change 3", ""]);
   });
 
-  test("leaves out what failed or was reverted, and has what failed in the next", () => {
+  test("omits what failed or was reverted, and has what failed in the next", () => {
     const staging = stage([first, second, third, rollout(4, away(3, "revert")), rollout(5, { outcome: "failed" })]);
     expect(lacking(staging, stage([first, failed]))).toEqual(["Change 4, Change 2"]);
   });
 
-  test("knows a pull request that came to another branch with another commit", () => {
+  test("recognizes a pull request that came to another branch with another commit", () => {
     expect(lacking(stage([first, second, third]), stage([first, rollout(9, again)], { branch: "release" }))).toEqual([
       "Change 3",
     ]);
   });
 
-  test("says if the history cannot tell", () => {
+  test("reports if the history is inconclusive", () => {
     expect(lacking(stage([first, second]), stage([rollout(9)], { branch: "release" }))).toEqual(["?"]);
   });
 });

@@ -15,7 +15,7 @@ export interface StagePresence extends ChangePresence {
   readonly stage: HistoryStage;
 }
 
-/** Where a change is in each stage of an app, and where not yet. Empty if the app's history does not name it. */
+/** The state of a change in each stage of an app. Empty if the app's history does not list it. */
 export function locateChangeInStages({ stages }: Pick<HistoryApp, "stages">, change: HistoryChange): readonly StagePresence[] {
   const own = stages.map(({ history }) => getChangePresence(history, change) ?? getHeadPresence(history, change));
   if (own.every((it) => it === null)) return [];
@@ -39,7 +39,7 @@ function collectEvidence(stages: readonly HistoryStage[], change: HistoryChange)
   };
 }
 
-/** The state of a commit that changed nothing. It has no rollout, so the history knows it only while it is the newest commit. */
+/** The state of a commit that changed nothing. It has no rollout, so the history has it only while it is the newest commit. */
 function getHeadPresence(history: RolloutHistory, { commit }: HistoryChange): ChangePresence | null {
   const presence = getPresenceByCommits(history, new Set([commit]), "unchanged");
   // A commit that fails by itself has a rollout. This commit has none, so the failure belongs to an earlier change.
@@ -67,7 +67,7 @@ function getPresenceByCommits(
   return getEndedPresence(history) ?? { state, sinceMs: current.sinceMs, rollout };
 }
 
-/** What the other stages show about a stage whose own rollouts do not name the change. */
+/** What the other stages show about a stage whose own rollouts do not list the change. */
 function inferFromOtherStages(
   history: RolloutHistory,
   change: HistoryChange,

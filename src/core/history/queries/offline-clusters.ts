@@ -2,7 +2,7 @@ import { formatTimeAndDay, formatNameList } from "../../message/sentences/names.
 import type { RolloutHistory } from "../rollout-history.ts";
 import type { LiveStatus } from "./live-status.ts";
 
-/** A cluster whose agent has stopped checking in. Fleet goes on counting it as it last reported. */
+/** A cluster whose agent has stopped checking in. Fleet keeps counting it in its last reported state. */
 export interface OfflineCluster {
   readonly name: string;
   /** NAMESPACE/NAME. */
@@ -10,7 +10,6 @@ export interface OfflineCluster {
   readonly lastSeenMs: number;
 }
 
-/** The silent ones among a history's clusters. */
 export function listStageOfflineClusters(
   { namespace, clusters = [] }: Pick<RolloutHistory, "namespace" | "clusters">,
   offlineClusters: LiveStatus["offlineClusters"],
@@ -22,7 +21,7 @@ export function listStageOfflineClusters(
   });
 }
 
-/** `offline since 08:37 UTC on 02 Jan: north, south`; "" if none is. The time is that of the last one to go silent. */
+/** `offline since 08:37 UTC on 02 Jan: north, south`; "" if none is offline. The time is that of the last one to go offline. */
 export function formatOfflineClusters(clusters: readonly Omit<OfflineCluster, "key">[] = []): string {
   if (clusters.length === 0) return "";
   const sinceMs = clusters.reduce((ms, it) => Math.max(ms, it.lastSeenMs), 0);

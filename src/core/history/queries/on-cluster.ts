@@ -22,7 +22,7 @@ export interface ClusterContents {
   readonly unlistedCount: number;
 }
 
-/** What runs on a cluster. `query` is its display name, or Fleet's NAME or NAMESPACE/NAME, in any letter case. */
+/** What runs on a cluster. `query` is its display name, or Fleet's NAME or NAMESPACE/NAME, ignoring case. */
 export function getClusterContents(
   all: readonly HistoryApp[],
   query: string,
@@ -45,7 +45,7 @@ export function getClusterContents(
       { namespace, clusters: [cluster] },
       { fleet: counts.get(getSourceKey(history)), hasAllClusters: false },
     );
-    // Fleet does not say which bundle keeps a cluster from being ready.
+    // Fleet does not report which bundle keeps a cluster from being ready.
     const present = history.parent !== undefined && counted?.ready === 0 ? undefined : counted;
     const { state: stageState } = stage.inFleet ?? stage;
     const isReady = present === undefined ? stageState === "deployed" : present.ready === 1;
@@ -78,7 +78,7 @@ function describeOnCluster(
     : { runs: current, note: `${name} was healthy on this commit when the stage failed` };
 }
 
-/** In the answer about one cluster, a commit has only that cluster's versions. */
+/** In the result of a query for one cluster, a commit has only that cluster's versions. */
 export function selectClusterVersions<Commit extends RunningCommit>(
   commit: Commit,
   { onCluster: cluster }: HistoryStage,

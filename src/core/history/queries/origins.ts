@@ -3,7 +3,7 @@ import type { HistoryApp } from "./apps.ts";
 
 /**
  * A text that distinguishes each app from other apps with the same name: its repository, or within one repository its Bundle or
- * GitRepo. Apps whose name is unique are left out. `getKey` gives the name to compare.
+ * GitRepo. Apps whose name is unique are omitted. `getKey` returns the name to compare.
  */
 export function describeAppOrigins(
   apps: readonly HistoryApp[],

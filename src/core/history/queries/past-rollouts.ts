@@ -1,7 +1,9 @@
 import { getRolloutLandings, includesLanding } from "../landing-changes.ts";
 import type { PastRollout, RolloutHistory, RolloutOutcome } from "../rollout-history.ts";
 
-/** The list of stored outcomes is fixed and lacks "heldUp", for a rollout that only met an older failure. */
+/**
+ * The list of stored outcomes is fixed, and does not include "heldUp", for a rollout that was only blocked by an older failure.
+ */
 export type ShownOutcome = RolloutOutcome | "heldUp";
 
 /** The rollouts of a history, newest first. Those of one bundle include each change that Fleet's Job could not read in its folder. */
@@ -30,7 +32,7 @@ export function getShownOutcome(rollout: PastRollout, rollouts: readonly PastRol
   return hasFailed || isAsBefore ? own : outcome;
 }
 
-/** True for the rollout that was the newest when a rollback came. Each rollback has one such. */
+/** True for the rollout that was the newest when a rollback came. Each rollback has exactly one. */
 export function wasNewestAtRollback(rollout: PastRollout, rollouts: readonly PastRollout[]): boolean {
   return rollout.outcome === "rolledBack" && rollouts[rollouts.indexOf(rollout) - 1]?.rolledBackFrom !== undefined;
 }

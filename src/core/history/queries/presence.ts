@@ -11,9 +11,9 @@ import type { UnconfirmedReason } from "../../pull-requests/unconfirmed.ts";
  * - ran: a later change has edited its lines. Or it is a commit that the rollouts do not list, and others followed.
  * - superseded: a later change overwrote some of its lines before it was seen running, and was deployed.
  * - unchanged: the running commit has it, and it changed nothing here.
- * - leaving: it ran, and a rollout that takes it away has begun.
+ * - leaving: it ran, and a rollout that removes it has begun.
  * - deploying, failed, heldUp, replaced: it has not reached every cluster.
- * - rolledBack, reverted, rewritten: it was taken away. "removed" says that of the whole stage.
+ * - rolledBack, reverted, rewritten: it was removed. "removed" means that the whole stage was removed.
  * - overwritten: it failed, and a later change replaced its lines.
  * - unconfirmed: there is no evidence that it runs.
  */
@@ -41,7 +41,7 @@ export interface ChangePresence {
   readonly state: PresenceState;
   /** When the state began. Absent if that is not known. */
   readonly sinceMs?: number | undefined;
-  /** The rollout that caused the state. With "unknown", the rollout that leaves the doubt. */
+  /** The rollout that caused the state. With "unknown", the rollout that makes it uncertain. */
   readonly rollout?: PastRollout | undefined;
   /** With "ran" and "superseded": the landing that edited the change's lines, if it is known. */
   readonly by?: string | undefined;
@@ -59,7 +59,7 @@ const stateByRemoval: Readonly<Record<RemovedPullRequest["by"], PresenceState>> 
   doubt: "unconfirmed",
 };
 
-/** What a stage's own rollouts say about a change; null if none of them names it. */
+/** A change's state according to a stage's own rollouts; null if none of them lists it. */
 export function getChangePresence(history: RolloutHistory, change: HistoryChange): ChangePresence | null {
   const { rollouts } = history;
   const filters = createChangeFilters(history, change);
@@ -90,7 +90,7 @@ function applyDegradation(running: ChangePresence, { current }: RolloutHistory):
   return isFailing ? { ...running, state: "degraded", sinceMs: failure.sinceMs } : running;
 }
 
-/** The state of every change on a stage that is deleted, or whose history is not kept any more; null for any other stage. */
+/** The state of every change on a stage that is deleted, or whose history is no longer written; null for any other stage. */
 export function getEndedPresence({ current, deletedMs, rollouts }: RolloutHistory): ChangePresence | null {
   if (current.state === "unknown") return { state: "unknown", unknownReason: "notKept", sinceMs: current.sinceMs };
   if (current.state !== "removed") return null;
@@ -101,7 +101,7 @@ function removesApp({ deployedMs, removedMs }: PastRollout): boolean {
   return removedMs !== undefined && removedMs === deployedMs;
 }
 
-/** The state of a change that is older than the history, and is named only by an unfinished rollout that takes it away. */
+/** The state of a change that is older than the history, and is listed only by an unfinished rollout that removes it. */
 function getRemovalPresence(rollout: PastRollout, unfinished: readonly PastRollout[]): ChangePresence {
   if (unfinished.includes(rollout)) return { state: "leaving", sinceMs: rollout.startedMs, rollout };
   return { state: "unknown", unknownReason: "beforeHistory" };
@@ -124,8 +124,8 @@ export interface ChangeFilters {
 }
 
 /**
- * Returns tests for whether a rollout brings a change or takes it away. A rollout of the change's own commit brings it even if
- * the git host listed nothing, unless that commit changed nothing here, or the history is about one bundle among several.
+ * Returns tests for whether a rollout adds or removes a change. A rollout of the change's own commit adds it even if the git host
+ * listed nothing, unless that commit changed nothing here, or the history is about one bundle among several.
  */
 export function createChangeFilters(history: RolloutHistory, change: HistoryChange): ChangeFilters {
   const isSamePullRequest = (it: PastPullRequest) =>
@@ -140,7 +140,10 @@ export function createChangeFilters(history: RolloutHistory, change: HistoryChan
   return { findRemoval, adds: (it) => (isOwnRollout(it) || lists(it)) && findRemoval(it) === undefined };
 }
 
-/** A change's state by the deployed rollouts. The newest that names the change decides, unless a later rollout leaves doubt. */
+/**
+ * A change's state according to the deployed rollouts. The newest that lists the change decides, unless a later rollout is
+ * incomplete.
+ */
 function getSettledPresence(
   history: RolloutHistory,
   change: HistoryChange,
@@ -170,7 +173,7 @@ function getSettledPresence(
   if (rollback !== undefined) return { state: "rolledBack", sinceMs: rollback.deployedMs, rollout: rollback };
   if (rollout.outcome === "rolledBack" && ownAndNewer.every((it) => it === rollout || it.rolledBackFrom === undefined))
     return { state: "rolledBack" };
-  // A rollback to a pull request's own commit names it again, although it has run all the time.
+  // A rollback to a pull request's own commit lists it again, although it has run all the time.
   const older = deployed.slice(index + 1);
   const end = older.findIndex(
     (it) => isCommit || findRemoval(it) !== undefined || it.outcome === "rolledBack" || it.removedMs !== undefined,
@@ -186,9 +189,7 @@ interface Arrival {
   readonly history: RolloutHistory;
 }
 
-/**
- * True if `rollout` is a rollback to a commit before the change. This finds rollbacks that do not list the change as taken away.
- */
+/** True if `rollout` is a rollback to a commit before the change. This finds rollbacks that do not list the change as removed. */
 function rollsBack(rollout: PastRollout, { addedBy, change, history: { rollouts } }: Arrival): boolean {
   const { rolledBackFrom, takenAway, mayLackPullRequests } = rollout;
   const isListComplete = change.number !== undefined && takenAway.length > 0 && mayLackPullRequests !== true;

@@ -12,7 +12,9 @@ const prod = sampleHistory({ target: "prod", targetIndex: 1, rollouts: deploying
 const announced = { announcedMs: mergedMs };
 const behind = "deployed, behind";
 
-/** A reader that remembers. Each call says how dev is shown, so many seconds after the merge of change 3. */
+/**
+ * A reader that keeps its lags between polls. Each call returns how dev is shown, so many seconds after the merge of change 3.
+ */
 function reader(histories: readonly RolloutHistory[], stoppedWriters: LiveStatus["stoppedWriters"] = []) {
   let before: HistoryLags = new Map();
   return (seconds: number, more: Partial<FleetCounts> = {}) => {
@@ -34,7 +36,7 @@ test.each([
   ["another stage rolls it out", [dev, prod], {}],
   ["another GitRepo rolls it out", [dev, { ...prod, gitRepo: "pay" }], {}],
   ["a webhook announced it", [dev], announced],
-])("a history may lack Fleet's commit for two minutes after %s", (_, histories, fleet) => {
+])("a history may be behind Fleet's commit for two minutes after %s", (_, histories, fleet) => {
   expect([25, 119, 120].map((seconds) => reader(histories)(seconds, fleet))).toEqual(["deployed", "deployed", behind]);
 });
 
@@ -43,7 +45,7 @@ test("a longer settle time gives it more", () => {
   expect([look(400), look(405)]).toEqual(["deployed", behind]);
 });
 
-test("a commit of unknown age excuses nothing, unless the reader has just seen the former one", () => {
+test("a lag behind a commit of unknown age is not tolerated, unless the reader has just seen the previous commit", () => {
   expect(reader([dev])(25)).toBe(behind);
   const [watching, returning] = [reader([dev]), reader([dev])];
   watching(-2, { commit: sampleCommit(2) });
@@ -67,7 +69,7 @@ test("further commits do not hide a history that is stuck", () => {
   ]);
 });
 
-test("nothing is excused while Signalman is not running, or Fleet contradicts the history", () => {
+test("no lag is tolerated while Signalman is not running, or Fleet contradicts the history", () => {
   expect(reader([dev], [{ lease: "signalman/signalman", lastSeenMs: null }])(25, announced)).toBe(behind);
   expect(reader([dev])(25, { ...announced, applyError: "no resource found" })).toBe("behind, behind");
   expect(reader([{ ...dev, clusters: [{ name: "c1" }] }])(25, { ...announced, ready: 0 })).toBe("unready, behind");

@@ -4,7 +4,8 @@ import { getSourceKey } from "./apps.ts";
 import type { FleetCounts, LiveStatus } from "./live-status.ts";
 
 // A commit that changes nothing on a target reaches the history only with its outcome. Until then the history is behind Fleet,
-// which is normal. Fleet does not say when its commit came, so the lag is excused only if something shows that the commit is new.
+// which is normal. Fleet does not record when its commit arrived, so the lag is tolerated only if something shows that the commit
+// is new.
 
 /** The lag allowed beyond the settle time: 30 s until any commit is shown as pending, 45 s for the git host, and the writes. */
 const delayMs = 105_000;
@@ -14,11 +15,11 @@ interface Lag {
   readonly commit: string;
   /** When Fleet and the history were last seen at the same commit. */
   readonly inSyncMs?: number | undefined;
-  /** Since when the lag is excused. A further commit does not renew this, or a busy repository would hide a stuck history. */
+  /** A further commit does not reset this, or a busy repository would hide a stuck history. */
   readonly toleratedSinceMs?: number | undefined;
 }
 
-/** What a reader that polls, such as the board, remembers of each history. */
+/** What a reader that polls, such as the board, keeps about each history between polls. */
 export type HistoryLags = ReadonlyMap<string, Lag>;
 
 interface SettlingOptions {

@@ -28,7 +28,7 @@ test("nothing is known before the history, even if its oldest rollout began earl
   expect(getStageAtTime({ ...history, knownSinceMs: at(1, 30) }, at(1, 29))).toEqual({ state: "unknown", cause: "" });
 });
 
-test("nothing is known after the history was last kept", () => {
+test("nothing is known after the history was last written", () => {
   const unkept = sampleHistory({ rollouts, current: { ...history.current, state: "unknown", sinceMs: at(5, 30) } });
   expect([getStageAtTime(unkept, at(5, 29)).state, getStageAtTime(unkept, at(5, 30)).state]).toEqual(["deployed", "unknown"]);
 });

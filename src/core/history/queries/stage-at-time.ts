@@ -1,6 +1,6 @@
 import type { PastRollout, RolloutHistory } from "../rollout-history.ts";
 
-/** A stage at one moment of its past. */
+/** A stage at one time in its past. */
 export interface PastStage {
   readonly state: "deployed" | "deploying" | "failed" | "degraded" | "removed" | "unknown";
   /** The last rollout that had reached every cluster. Absent if none is known. */

@@ -37,7 +37,7 @@ describe("between branches", () => {
       "Change 3, Change 2",
     ],
     ["a gap, if an earlier version listed no pushes", [rollout(2, { pushes: undefined })], [], "Change 2, ?"],
-  ])("production lacks %s", (_, staging, prod, expected) => {
+  ])("production is missing %s", (_, staging, prod, expected) => {
     expect(lacking(stage("staging", ...staging), stage("prod", ...prod))).toEqual([`staging > prod: ${expected}`]);
   });
 });
@@ -99,18 +99,18 @@ describe.each([
     ["nothing after its promotion, while staging settles", { 1: "1.0", 3: "1.1" }, ""],
     ["nothing if it is ahead", { 1: "1.0", 3: "1.2" }, ""],
     ["the version, if its own change was another", { 1: "1.0", 3: "1.0" }, "web:1.1 for 1.0"],
-  ])("production lacks %s", (_, brought, expected) => {
+  ])("production is missing %s", (_, brought, expected) => {
     const stages = [staged(staging, { 1: "1.0", 2: "1.1" }, 2), staged(prod, brought, 3)];
     expect(lacking(...stages)).toEqual([`staging > prod: ${expected}`]);
   });
 
-  test("production lacks nothing if a revert has reached it first", () => {
+  test("production is missing nothing if a revert has reached it first", () => {
     const before = staged(staging, { 1: "1.0", 2: "1.1" }, 2);
     const current = { ...before.current, state: "deploying", commit: sampleCommit(3), versions: web("1.0") } as const;
     expect(lacking({ ...before, current }, staged(prod, { 1: "1.0", 2: "1.1", 3: "1.0" }, 3))).toEqual(["staging > prod: "]);
   });
 
-  test("production lacks a change that it waits for, and none that was only for staging", () => {
+  test("production is missing a change that it waits for, but none that was only for staging", () => {
     const before = staged(prod, { 1: "1.0" }, 1);
     const rollouts = [rollout(3, { outcome: "failed" }), ...before.rollouts];
     const failing = { ...sampleHistory({ ...prod, rollouts }), running: before.running };
@@ -118,7 +118,7 @@ describe.each([
   });
 });
 
-test("a target lacks no change that was for another, while each is at a commit that changed nothing", () => {
+test("a target is not missing a change that was for another, while each is at a commit that changed nothing", () => {
   const stages = [
     staged({ target: "staging" }, { 1: "1.0", 2: "1.0" }, 4),
     staged({ target: "prod", targetIndex: 1 }, { 1: "1.0" }, 3),
@@ -126,7 +126,7 @@ test("a target lacks no change that was for another, while each is at a commit t
   expect(lacking(...stages)).toEqual(["staging > prod: "]);
 });
 
-test("a GitRepo that no longer gets the commits of its branch lacks their changes", () => {
+test("a GitRepo that no longer gets the commits of its branch is missing their changes", () => {
   const stages = [staged({ gitRepo: "staging" }, { 1: "1.0", 2: "1.0" }, 2), staged({ gitRepo: "prod" }, { 1: "1.0" }, 1)];
   expect(lacking(...stages)).toEqual(["staging > prod: Change 2"]);
 });
@@ -136,7 +136,7 @@ test.each([
   ["was rolled back on production", { 1: "9f2c", 2: "41ab" }, { 1: "9f2c", 3: "41ab", 4: "9f2c" }, "web:41ab for 9f2c"],
   ["came before production's", { 1: "9f2c" }, { 1: "9f2c", 2: "41ab" }, "?"],
   ["came with production's", { 1: "9f2c" }, { 1: "41ab" }, "?"],
-])("a tag without an order is lacking only if it is seen to be newer: staging's %s", (_, staging, prod, expected) => {
+])("a tag without an order is missing only if it is seen to be newer: staging's %s", (_, staging, prod, expected) => {
   const stages = [staged({ target: "staging" }, staging, 5), staged({ target: "prod", targetIndex: 1 }, prod, 5)];
   expect(lacking(...stages)).toEqual([`staging > prod: ${expected}`]);
 });

@@ -17,7 +17,7 @@ export interface StageGap {
   readonly changes: readonly HistoryChange[];
   /** Set, and `changes` is empty, if only versions tell the stages apart: they read different sources, or have the same changes. */
   readonly versions?: readonly MissingVersion[] | undefined;
-  /** False if the later stage may lack more than the histories show. */
+  /** False if the later stage may be missing more than the histories show. */
   readonly isComplete: boolean;
 }
 
@@ -39,8 +39,8 @@ const awaitedStates: ReadonlySet<PresenceState | undefined> = new Set(["deployin
 const uncertainStates: ReadonlySet<PresenceState | undefined> = new Set(["unknown", "unconfirmed"] as const);
 
 /**
- * One entry for each stage after the first. Removed stages are passed over. So are the clusters outside of a GitRepo's named
- * targets, because they are no step on the way to production.
+ * One entry for each stage after the first. Removed stages are skipped. So are the clusters outside a GitRepo's named targets,
+ * because they are not a step on the way to production.
  */
 export function listStageGaps({ stages }: HistoryApp): readonly StageGap[] {
   const divided = new Set(stages.filter((it) => it.history.target !== "").map((it) => getSourceKey(it.history)));
@@ -60,7 +60,9 @@ function isSameMember(one: RolloutHistory, other: RolloutHistory): boolean {
   return getSourceKey(one) === getSourceKey(other) && one.bundle?.name === other.bundle?.name;
 }
 
-/** Compares the versions if no change is lacking. One commit can give each stage another version, by an overlay or by values. */
+/**
+ * Compares the versions if no change is missing. One commit can give each stage a different version, by an overlay or by values.
+ */
 function addVersionGap(byCommits: StageGap): StageGap {
   const { from, to, changes, isComplete } = byCommits;
   const isSameSource = from.history.running?.commit === to.history.running?.commit || isSameBranch(from.history, to.history);
@@ -152,7 +154,7 @@ function compareByCommits(from: HistoryStage, to: HistoryStage): StageGap {
   return { from, to, changes: evaluated.filter((it) => it.isCertain).map((it) => it.change), isComplete };
 }
 
-/** The rollouts of the earlier stage whose commits the later one may not have got from Fleet. */
+/** The rollouts of the earlier stage whose commits the later one may not have received from Fleet. */
 function listUnseenRollouts({ history: earlier }: HistoryStage, { history: later }: HistoryStage): readonly PastRollout[] {
   const { rollouts } = earlier;
   if (!isSameBranch(earlier, later)) return rollouts;
@@ -173,7 +175,7 @@ function listRolloutChanges(rollout: PastRollout, history: RolloutHistory): read
     ...pushes.map((it) => commitToChange({ ...it, commitUrl: it.url }, history)),
     ...pullRequests.map((it) => pullRequestToChange(it, history)),
   ].reverse();
-  // The two lists do not say how they interleave. Only the rollout's own commit is known to be the newest.
+  // The order between the two lists is not recorded. Only the rollout's own commit is known to be the newest.
   if (named.length > 0) return named.sort((one, other) => Number(other.commit === commit) - Number(one.commit === commit));
   return rolledBackFrom === undefined ? [commitToChange(rollout, history)] : [];
 }

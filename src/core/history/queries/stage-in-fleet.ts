@@ -5,15 +5,15 @@ import { type FleetCounts, type LiveCounts, countLiveClusters } from "./live-sta
 /** How a stage's history compares with what Fleet shows now. */
 export interface StageInFleet {
   /**
-   * Set in place of a "deployed" that Fleet contradicts. Neither is a verdict: it may be over in a moment.
+   * Set in place of a "deployed" that Fleet contradicts. Neither is a verdict, because it may be transient.
    * - unready: Fleet counts one of the stage's clusters as not ready.
-   * - behind: Fleet shows trouble that no history of the GitRepo has, and does not show on which stage.
+   * - behind: Fleet shows a problem that no history of the GitRepo has, and does not show on which stage.
    */
   readonly state?: "unready" | "behind";
   readonly present?: LiveCounts | undefined;
-  /** One line on what Fleet shows and the history lacks. */
+  /** One line on what Fleet shows and the history does not. */
   readonly problem?: string | undefined;
-  /** Set for a bundle whose `problem` is the failure of its GitRepo. */
+  /** Set for a bundle whose problem is the failure of its GitRepo. */
   readonly isProblemOfParent?: true;
   /** Why Fleet cannot apply its commit now. */
   readonly applyError?: string | undefined;

@@ -23,7 +23,7 @@ const rollouts = [
   rollout(8, { outcome: "deploying" }),
 ].reverse();
 
-test("the figures count rollouts with a result, and failures in a row as one outage", () => {
+test("the metrics count rollouts with a result, and failures in a row as one outage", () => {
   expect(computeStageMetrics(sampleHistory({ rollouts }), at(48))).toEqual({
     fromMs: at(0),
     deployments: 4,
@@ -48,7 +48,7 @@ test("a history of less than a day has no rate", () => {
   expect(computeStageMetrics(sampleHistory({ rollouts }), at(9)).deploymentsPerDay).toBeNull();
 });
 
-test("rollouts count for 30 days, and no figure is made up without them", () => {
+test("rollouts count for 30 days, and no metric is made up without them", () => {
   const nothing = { deploymentsPerDay: 0, durationMs: null, failureRate: null, recoveryMs: null };
   expect(computeStageMetrics(sampleHistory({ rollouts }), at(31 * 24))).toMatchObject({ fromMs: at(24), ...nothing });
 });

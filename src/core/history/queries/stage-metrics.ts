@@ -5,7 +5,7 @@ import { listPastRollouts, wasNewestAtRollback } from "./past-rollouts.ts";
 const dayMs = 86_400_000;
 const periodMs = 30 * dayMs;
 
-/** How a stage has been doing. A figure is null if there is nothing to compute it from. */
+/** A stage's deployment metrics. A metric is null if there is no data to compute it from. */
 export interface StageMetrics {
   /** The period begins 30 days ago, or with the history if that is shorter. */
   readonly fromMs: number;
@@ -23,11 +23,11 @@ export interface StageMetrics {
   readonly finished: number;
   readonly failures: number;
   readonly failureRate: number | null;
-  /** The median time from a failure until the stage ran well again. Several failures in a row are one. */
+  /** The median time from a failure until the stage was healthy again. Several failures in a row count as one. */
   readonly recoveryMs: number | null;
 }
 
-/** An app's figures are those of its last stage. Adding up the stages would count each change several times. */
+/** An app's metrics are those of its last stage. Adding up the stages would count each change several times. */
 export function computeStageMetrics(history: RolloutHistory, now: number): StageMetrics {
   const { knownSinceMs, deletedMs = Infinity } = history;
   const rollouts = listPastRollouts(history);
@@ -83,7 +83,7 @@ function findRevertedRollouts(rollouts: readonly PastRollout[]): RevertTimes {
   return reverted;
 }
 
-/** A pull request counts once, also if it leaves and comes back. */
+/** A pull request counts once, even if it is removed and deployed again. */
 function listLeadTimes(rollouts: readonly PastRollout[], fromMs: number): readonly number[] {
   const firstRuns = new Map<string, number | null>();
   // The rollouts are newest first, so the first run is set last.

@@ -15,13 +15,16 @@ export interface StagedHistory {
 }
 
 export interface StageName {
-  /** Unique in its app. It is "" if the app has only one place, and no stage is known. */
+  /** Unique in its app. It is "" if the app has only one history, and no stage is known. */
   readonly name: string;
-  /** Set if clusters stand in for a stage that is not known. */
+  /** Set if cluster names are used because the stage is not known. */
   readonly isCluster?: true | undefined;
 }
 
-/** Names each stage of one app as its messages do. Stages with equal names, or without a name, also get their place. */
+/**
+ * Names each stage of one app as its messages do. Stages with equal names, or without a name, also get a qualifier, such as their
+ * clusters.
+ */
 export function assignStageNames(all: readonly StagedHistory[]): ReadonlyMap<RolloutHistory, StageName> {
   const hasOneSource =
     new Set(all.map(({ history }) => `${getSourceKey(history)} ${history.parent && history.bundle?.name}`)).size === 1;
@@ -63,7 +66,9 @@ function formatClusters(history: RolloutHistory): string {
   return formatFewClusters(history) || formatClusterCount(history.current.clusters.total);
 }
 
-/** The first naming that tells these histories apart. Fleet's own workspaces mean nothing to an app's owner, so they come last. */
+/**
+ * The first naming that distinguishes these histories. Fleet's own workspaces mean nothing to an app's owner, so they come last.
+ */
 function selectQualifier(histories: readonly RolloutHistory[]): (history: RolloutHistory) => string {
   const common = findCommonWords(histories.map(splitBundleName));
   const namings: ((history: RolloutHistory) => string)[] = [

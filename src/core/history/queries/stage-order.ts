@@ -5,14 +5,14 @@ import { splitBundleName } from "./stage-names.ts";
 
 type AppSource = GitRepoSource & Pick<RolloutHistory, "bundle" | "app">;
 
-/** A GitRepo of an app. Those with the same `step` get a change side by side, as the regions of production do. */
+/** A GitRepo of an app. Those with the same `step` get a change in parallel, as the regions of production do. */
 export interface OrderedMember<Member> {
   readonly member: Member;
   readonly step: string;
 }
 
 /**
- * Orders the GitRepos of one app, which come sorted by name. Fleet does not know in which order they get a change. So their
+ * Orders the GitRepos of one app, which come sorted by name. Fleet does not record in which order they get a change. So their
  * labels decide, or else the usual names of stages. If two GitRepos rank the same, the one with a gate is first.
  */
 export function sortByStageOrder<Member extends AppSource & { readonly hasGate: boolean }>(
@@ -31,8 +31,8 @@ export function sortByStageOrder<Member extends AppSource & { readonly hasGate: 
   const labelled = guessed.filter((it) => it.order !== undefined).sort((one, other) => (one.order ?? 0) - (other.order ?? 0));
   let next = 0;
   for (const it of labelled) {
-    // If some stages lack the label `stage-order`, a small value is a position among all stages. A large value, such as 20, only
-    // orders the stages that have the label.
+    // If some stages do not have the label `stage-order`, a small value is a position among all stages. A large value, such as
+    // 20, only orders the stages that have the label.
     const later = sorted.findIndex((other) => other.order === undefined && other.place > it.place);
     const { order = 0 } = it;
     const wanted = order <= members.length ? order - 1 : later === -1 ? sorted.length : later;
@@ -43,7 +43,7 @@ export function sortByStageOrder<Member extends AppSource & { readonly hasGate: 
   return sorted.map(({ member, place, order }) => ({ member, step: String(order ?? `${place} ${member.hasGate}`) }));
 }
 
-/** Only what differs between the GitRepos can name a stage. So `dev` says nothing in `dev-portal-staging` and `dev-portal`. */
+/** Only what differs between the GitRepos can name a stage. So `dev` is ignored in `dev-portal-staging` and `dev-portal`. */
 function guessStageRank(
   source: AppSource,
   {

@@ -3,7 +3,7 @@ import type { StageState } from "./apps.ts";
 import type { ShownOutcome } from "./past-rollouts.ts";
 import type { PresenceState } from "./presence.ts";
 
-// The names that the board, `status` and `history` display. JSON has the keys.
+// The names that the board, `status` and `history` display. JSON output uses the keys.
 
 /** The states of a stage, and the outcomes of a rollout. */
 export const stageStateNames: Readonly<Record<StageState | ShownOutcome, string>> = {

@@ -37,7 +37,7 @@ test("a rejection proves nothing after another failed change, or for a GitRepo o
   ]);
 });
 
-test("a change that leaves the version alone has no version", () => {
+test("a change that keeps the version has no version", () => {
   expect(pendingIn(sampleFailedChange({ version: "2.4.1" }))).toEqual({ deployed: versions.deployed });
 });
 
@@ -53,7 +53,7 @@ test("a version that has not run is pending, also if the app was degraded before
   expect(pendingIn({ ...history, current: { ...history.current, state: "degraded" } })).toEqual(versions);
 });
 
-test("each cluster has its own answer", () => {
+test("each cluster has its own result", () => {
   const clusters = [{ name: "c1", isBehind: true }, { name: "c2" }, { name: "c3" }] as const;
   const apps = buildGitRepoApps([{ ...sampleFailedChange({ ready: 2 }), clusters }]);
   const on = (name: string) => findWhatRuns("web", getClusterContents(apps, name, emptyLiveStatus).apps[0]!.stages[0]!);

@@ -6,11 +6,13 @@ import type { CurrentState, RunningCommit } from "../rollout-history.ts";
 import type { HistoryStage } from "./apps.ts";
 import { selectClusterVersions } from "./on-cluster.ts";
 
-/** A change that has not reached every cluster of a stage. The board and `status` show it beside what runs, never in its place. */
+/**
+ * A change that has not reached every cluster of a stage. The board and `status` show it next to what runs, never in its place.
+ */
 export interface PendingChange {
   /** The app's version in the last commit that reached every cluster. */
   readonly deployed?: AppVersion | undefined;
-  /** The version that the change brings. Absent if it leaves the version alone, or that is not known. */
+  /** The version that the change brings. Absent if it does not change the version, or that is not known. */
   readonly version?: AppVersion | undefined;
   /** Why `deployed` may not be what every cluster runs. Absent if it is, and while the change is simply deploying. */
   readonly caveat?: string | undefined;

@@ -37,7 +37,7 @@ test("a push links to its commit, and many pull requests to their comparison", (
   expect(buildBrief(sample).apps).toEqual([{ name: "web", before: "2.4.0", after: "2.4.1" }]);
 });
 
-test("an app is not said to be on the clusters of its neighbours", () => {
+test("an app is not reported on the clusters of other apps", () => {
   const apps = { commit: "", listed: [{ name: "web" }], counts: { ready: 2, total: 2 } };
   expect(buildBrief(createSampleMessage("GitRepoReady", { apps })).headline).toBe("✅ web is deployed to 2 clusters (shop)");
 });

@@ -78,7 +78,7 @@ function formatHeadline(message: Message, verdict: (AppVerdict & AppsInStage) | 
   return `${getTestPrefix(message)}${verdictTexts[verdict.kind].icon} ${statement}`;
 }
 
-/** The cause, and the names that the first line does not have. */
+/** The cause, and the names that are not in the headline. */
 function buildDetailLines(
   message: Message,
   verdictCause: string,
@@ -100,8 +100,8 @@ function appendRetryAdvice(cause: string, { rollout: { failure } }: Message): st
 }
 
 /**
- * ` (4f2a91c)` after a headline that has neither a version nor a link, because only the commit then tells two messages apart. An
- * app event never gets it, because Fleet's commit may have nothing to do with the app.
+ * Returns ` (4f2a91c)` for a headline with neither a version nor a link, because only the commit then distinguishes two messages.
+ * App events never get this suffix, because Fleet's commit may be unrelated to the app.
  */
 function formatCommitSuffix(message: Message, { apps }: AppsInStage): string {
   const hasNoVersionOrLink =
@@ -131,7 +131,10 @@ function listChangeLinks(message: Message): Brief["links"] {
   return [...listed, ...(more > 0 ? [{ title: `and ${more} more`, url: compareUrl || commitUrl }] : [])].map(buildLink);
 }
 
-/** The commits to link beside the pull requests. A message about a rollout links its commit only if it links no pull request. */
+/**
+ * The commits to link in addition to the pull requests. A message about a rollout links its commit only if it links no pull
+ * request.
+ */
 function listLinkedPushes(message: Message): AppUpdate["pushes"] {
   const { appUpdate, apps, commit, commitText: { firstLine = "", author = "" } = {} } = message;
   if (appUpdate !== undefined) return appUpdate.pushes;

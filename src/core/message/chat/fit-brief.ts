@@ -6,7 +6,10 @@ import { formatNameList } from "../sentences/names.ts";
 // A brief fits the strictest receiver, so no template needs to cut it. Lengths are counted after escaping for Markdown, because
 // no other receiver's escaping makes a text longer.
 
-/** Discord takes 2,000 characters. The rest is for ten people, a group, and the markup of the first lines. */
+/**
+ * Discord accepts 2,000 characters. The rest is reserved for ten user mentions, a group mention, and the markup of the first
+ * lines.
+ */
 const briefMax = 1_725;
 /** An issue's title has at most 255 characters on Gitea, and 256 on GitHub. */
 const headlineMax = 255;

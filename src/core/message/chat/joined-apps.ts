@@ -9,11 +9,14 @@ import { getMessageApps, getMessageLocation } from "../sentences/message-verdict
 
 type AppWithLocation = NamedApp & { readonly on: NamedLocation };
 
-/** Names each app of the messages once, with all its places. `named` is for a first line, and `count` may exceed `all`. */
+/**
+ * Lists each app of the messages once, with all its stages and clusters. `named` is for the headline. `count` may exceed the
+ * length of `all`.
+ */
 export function joinMessageApps(parts: readonly Message[]): { named: NamedApps; all: readonly NamedApp[]; count: number } {
   const [{ commit }] = parts as [Message];
   const located = [...Map.groupBy(parts.flatMap(listAppsWithLocation), (it) => it.name).values()].map(mergeSameApp);
-  // Places are said once only if they are true of each app, also of those that the line only counts.
+  // A common location is shown only if it applies to every app, including those that the headline only counts.
   const on = new Set(located.map((it) => listLocationNames(it.on).join())).size === 1 ? located[0]?.on : undefined;
   const all = located.map((it) => (on === undefined ? it : { ...it, on: undefined }));
   const count = parts.reduce(
@@ -42,7 +45,7 @@ function listAppsWithLocation(message: Message): readonly AppWithLocation[] {
     on: stage ? toStageLocation([formatStage(target, stage)]) : (on ?? commonLocation),
   }));
   if (apps?.more === undefined) return named;
-  // If the named apps differ in their places, only its stages are known of a further app.
+  // If the named apps have different locations, only the stages of the remaining apps are known.
   const unnamedAppLocation = apps.listed.every((it) => (it.on ?? it.stage) === undefined) ? commonLocation : toStageLocation([]);
   const counted = (appUpdate?.listed ?? []).map(({ name, bundle }, index) => {
     const stages = appUpdate?.listedStages?.[index];

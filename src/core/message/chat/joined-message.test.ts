@@ -38,14 +38,14 @@ function textOf(...parts: readonly Message[]): string {
   return buildBrief(joinMessages(parts)).text;
 }
 
-test("an app that the first line only counts is not said to run where the others do", () => {
+test("an app that the first line only counts is not reported in the locations of the others", () => {
   const inProd = ["cart", "mail", "pay"].map((it) => deployed(it, inStage("prod")));
   expect(textOf(...inProd, deployed("wiki", inStage("dev")))).toBe(
     "✅ cart 1 in prod, mail 1 in prod, pay 1 in prod and 1 more are deployed · cart in prod, mail in prod, pay in prod, wiki in dev",
   );
 });
 
-test("a stage stands alone only if the parts have all its clusters", () => {
+test("a stage is named without clusters only if the parts cover all its clusters", () => {
   const parts = ["c1", "c2", "c3"].map((it) => deployed("cart", inStage("prod", it)));
   expect([textOf(...parts.slice(1)), textOf(...parts)]).toEqual([
     "✅ cart 1 is deployed to prod (c2, c3)",
@@ -59,7 +59,7 @@ test("an app is named once, with the version of each stage", () => {
   );
 });
 
-test("a summary lists the apps that it has only counted, and fits a page", () => {
+test("a summary lists the apps that it only counted, and fits a pager's limit", () => {
   const summaryOf = (names: readonly string[]) =>
     formatMessageSummary(joinMessages(names.map((it) => deployed(it, inStage("prod")))));
   expect(summaryOf(["art", "law", "music", "sport"])).toMatch(/^fleet-default: .* · art, law, music, sport$/);

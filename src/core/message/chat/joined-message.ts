@@ -10,7 +10,7 @@ import { getFailureCause } from "../sentences/failure-sentence.ts";
 import { joinMessageApps, listStagesPerApp } from "./joined-apps.ts";
 import { listDistinctStages } from "../../app/stage.ts";
 
-/** True for so many apps that they share an alert, and that a first line only counts some of them. */
+/** True if there are enough apps that they share one alert, and the headline counts some of them instead of naming them. */
 export function isManyApps(appCount: number): boolean {
   return appCount > limits.namesInDescriptionMax;
 }
@@ -21,7 +21,7 @@ export function getErrorFingerprint({ rollout: { failure, waitingFor }, appUpdat
   return fingerprintError(error, appUpdate?.listed.map((it) => it.name) ?? []);
 }
 
-/** One message that says what all these say. They are of one kind. The first one gives the error. */
+/** Merges messages of the same kind into one. The error is taken from the first. */
 export function joinMessages(parts: readonly Message[]): Message {
   const [first] = parts as [Message];
   if (first.appUpdate === undefined) return parts.length === 1 ? first : joinFleetUpdates(first, parts);
@@ -61,7 +61,7 @@ export function joinMessages(parts: readonly Message[]): Message {
   };
 }
 
-/** The same for news about clusters, or about the GitRepos of one repository. */
+/** Merges messages about clusters, or about the GitRepos of one repository. */
 function joinFleetUpdates(first: Message, parts: readonly Message[]): Message {
   const subjects = parts.map((it) => it.cluster?.name ?? it.gitRepo.name).sort();
   const apps = [...new Set(parts.flatMap((it) => it.cluster?.apps ?? []))].sort();
@@ -76,7 +76,7 @@ function joinFleetUpdates(first: Message, parts: readonly Message[]): Message {
   };
 }
 
-/** The error is the first app's. With a GitRepo for each cluster, other parts have the further clusters that show it. */
+/** The error is the first app's. If each cluster has its own GitRepo, the other clusters with that error are in other parts. */
 function mergeFailedClusters(first: Message, parts: readonly Message[]): Message["rollout"] {
   const { rollout, appUpdate } = first;
   if (rollout.failure?.kind !== "cluster") return rollout;
@@ -101,7 +101,7 @@ function mergeFailedClusters(first: Message, parts: readonly Message[]): Message
   };
 }
 
-/** True if the message's apps ran well, and have gone down on the same clusters as those of `other`. */
+/** True if the message's apps were healthy, and then went down on the same clusters as the apps of `other`. */
 function isDownOnSameClusters({ event, appUpdate, rollout: { clusters } }: Message, other: Message): boolean {
   const { failed, failedNames } = other.rollout.clusters;
   const isDown = event === "AppFailed" && appUpdate?.isLater === true && appUpdate.harm === "down";

@@ -27,7 +27,7 @@ function findChatId(login: string, ids: Readonly<Record<string, string>>): strin
   return key === undefined ? undefined : ids[key];
 }
 
-/** The group that a message mentions; "" if it has no failure, or one that can wait until morning. */
+/** The group that a message mentions; "" if it reports no failure, or a failure that does not page. */
 export function getMentionGroup({ event, rollout: { failure }, appUpdate, sharedUpdate }: Message, group = ""): string {
   if (sharedUpdate !== undefined) return mayPage(event) ? group : "";
   const severity = appUpdate?.harm ?? (appUpdate === undefined && failure?.isDrift === true ? "edited" : "down");

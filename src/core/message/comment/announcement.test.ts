@@ -12,7 +12,7 @@ const failed = sampleRow({
   needsAnnouncement: true,
 });
 
-test("it says who, where and why", () => {
+test("it names the author, the location and the cause", () => {
   const rows = [sampleRow({ target: "staging" }), failed, { ...failed, target: "edge" }];
   const comment = { marker, rows, targets: ["staging", "production", "edge"], installation: "eu" };
   expect(formatAnnouncement(comment, { author: "ada" })).toMatchInlineSnapshot(`
@@ -35,7 +35,7 @@ test.each([
   expect(formatAnnouncement({ marker, rows: [failed] }, pullRequest)).toContain(`\n${opening} shop failed`);
 });
 
-test("Fleet's texts mention nobody, and a long error is cut", () => {
+test("Fleet's texts mention nobody, and a long error is truncated", () => {
   const row = { ...failed, gitRepo: "a/@b", failedNames: ["@c"], failureMessage: `\`\`\`\n@d ${"x".repeat(2_000)}` };
   const body = formatAnnouncement({ marker, rows: [row] }, { author: "ada" });
   expect(body.match(/@\w+/g)).toEqual(["@ada"]);

@@ -8,9 +8,9 @@ import { describeRowCause } from "./row-cause.ts";
 type PullRequestPeople = Pick<PullRequest, "author" | "isByApp" | "mergedBy">;
 
 /**
- * The extra comment that tells an author of a failure, because a git host notifies nobody when a comment is edited. It has the
- * verdict on the rows with `needsAnnouncement`, and one cause. It stays as it is until the failure ends, so it uses the past
- * tense.
+ * Formats the extra comment that notifies an author of a failure, because git hosts send no notification for an edited comment.
+ * It has the verdict for the rows with `needsAnnouncement`, and one cause. It is not edited until the failure is resolved, so it
+ * uses the past tense.
  */
 export function formatAnnouncement(
   { marker, installation = "", rows, targets }: Comment,
@@ -30,7 +30,7 @@ export function formatAnnouncement(
 }
 
 const nowLabel = "**Now:** ";
-/** The hidden lines of an announcement, and then its mention or what an earlier update has put there. */
+/** Matches the hidden lines of an announcement, followed by its mention or by the text that an earlier update inserted. */
 const announcementPrefix = /^((?:<!--.*\r?\n)+)(?:\*\*Now:\*\* .*\s+Earlier: |@\S+ )?/;
 
 /** Puts the current verdict above an announcement's text. The mention is removed, so that no host can notify anybody again. */

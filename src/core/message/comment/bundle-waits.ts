@@ -11,8 +11,8 @@ export interface BundleWait extends Pick<CommentRow, "detail" | "workloadUrl"> {
 }
 
 /**
- * What each deploying bundle waits for; undefined unless Pods show a cause. The text of the whole rollout has only one cause, so
- * an author could read the wrong image tag of another app there, and miss the fault of their own app.
+ * What each deploying bundle is waiting for; undefined unless Pods show a cause. The text for the whole rollout has only one
+ * cause, so an author could see another app's wrong image tag there and miss the failure of their own app.
  */
 export function listBundleWaits(rollout: Rollout): readonly BundleWait[] | undefined {
   if (!hasPodCause(rollout.waitingFor)) return undefined;
@@ -27,7 +27,8 @@ export function listBundleWaits(rollout: Rollout): readonly BundleWait[] | undef
 }
 
 /**
- * The wait of a change whose lines were overwritten. The rollout's cause is not shown, because it belongs to the later change.
+ * The waiting text for a change whose lines were overwritten. The rollout's cause is omitted, because it belongs to the later
+ * change.
  */
 export const overwrittenText = "A later change overwrote this one and is deploying";
 

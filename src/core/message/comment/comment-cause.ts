@@ -27,7 +27,7 @@ import { type VerdictKind, verdictTexts } from "../sentences/verdict-labels.ts";
 import { causeMax } from "../sentences/cause-first.ts";
 import { formatSameCauseNote, type NonEmptyRows, type SharedCause, groupRowsByCause } from "./shared-causes.ts";
 
-/** What a note needs to know of the text above it. */
+/** The parts of the comment above a note that the note's wording depends on. */
 interface NoteContext {
   readonly getRowName: RowNamer;
   /** The comment's first line. */
@@ -45,8 +45,8 @@ export function formatCauseNotes(rows: readonly CommentRow[], context: NoteConte
 }
 
 /**
- * One note: the cause, and a title unless the first line has said what happened where. Full error follows in a folded block,
- * if it says more than the cause.
+ * Formats one note: the cause, and a title unless the first line already states what happened and where. The full error follows
+ * in a collapsed block if it has more detail than the cause.
  */
 function formatCauseNote(shared: SharedCause, { getRowName, verdict }: NoteContext, rowCount: number): string {
   const rows: NonEmptyRows = [...shared.shown, ...shared.similar];
@@ -76,7 +76,7 @@ function formatCauseNote(shared: SharedCause, { getRowName, verdict }: NoteConte
 
 const ownFailureKinds: ReadonlySet<VerdictKind> = new Set<VerdictKind>(["failed", "edited"]);
 
-/** Fleet's whole message; "" if the cause says it all. */
+/** Fleet's full message; "" if it adds nothing to the cause. */
 function getFullError(row: CommentRow): string {
   const fullError = row.state === "failed" ? formatErrorBlock(row.failureMessage) : "";
   const shownCause = truncateError(describeRowCause(row) ?? "", causeMax);
@@ -104,7 +104,7 @@ export function formatMoveNotes(rows: readonly CommentRow[]): string[] {
   return [...new Set(texts)].map((it) => `> ${escapeMarkdown(it)}\n`);
 }
 
-/** The notes on what was wrong with a change that is no longer there, such as a change that failed and was reverted. */
+/** The notes on the errors of a change that is no longer deployed, such as a change that failed and was reverted. */
 export function formatPreviousCauseNotes(rows: readonly CommentRow[], { getRowName, verdict }: NoteContext): string[] {
   const rowsWithCause = rows.filter((it) => it.previousCause);
   return groupRowsByCause(rowsWithCause, (it) => formatCauseSentence(stripSentenceSeenOn(buildPreviousSentence(it)))).map(

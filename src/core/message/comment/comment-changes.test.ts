@@ -26,7 +26,7 @@ function lists(...rows: Partial<CommentRow>[]): string {
     .join("\n\n");
 }
 
-test("removals come first and stand out, and versions are named if they moved", () => {
+test("removals come first and are highlighted, and versions are named if they changed", () => {
   const sources = [
     { name: "cart", before: "1d0c3e2f".repeat(5), after: "4f2a91c0".repeat(5) },
     { name: "pay", before: "abc", after: "abc" },
@@ -50,7 +50,7 @@ test("removals come first and stand out, and versions are named if they moved", 
   `);
 });
 
-test("targets that got the same share a list, and a rollout of several pull requests says so", () => {
+test("targets with the same changes share a list, and a rollout of several pull requests is marked as such", () => {
   const changes = changesOf({ changed: [{ name: "shop-web", chartVersion: { before: "1", after: "2" } }] });
   const other = { gitRepo: "fleet-default/pay", owners: [5, 6], changes: changesOf({ added: [{ name: "pay-api" }] }) };
   expect(lists({ target: "production", changes }, { target: "staging", changes }, other)).toMatchInlineSnapshot(`
@@ -60,16 +60,16 @@ test("targets that got the same share a list, and a rollout of several pull requ
   `);
 });
 
-test("a list that would only name the first line's app again is left out", () => {
+test("a list that would only repeat the first line's app is omitted", () => {
   expect(lists({ owners: [5, 6], changes: changesOf({ changed: [{ name: "shop-web" }] }) })).toBe("");
 });
 
-test("a name or version from a chart stays text", () => {
+test("a name or version from a chart is escaped", () => {
   const changes = changesOf({ added: [{ name: "a`@b", chartVersion: { before: ">=1 <2", after: "[x](y)\n# z" } }] });
   expect(lists({ changes })).toBe("Changes: adds a\\`@\u200Bb: chart &gt;=1 &lt;2 → \\[x\\](y) # z");
 });
 
-test("a template of the user's can name the bundles, with the targets in the Notification's order", () => {
+test("a custom template can name the bundles, with the targets in the Notification's order", () => {
   const body = "{{#each rows}}{{target}}:{{#each changes.removed}}{{name}}{{/each}} {{/each}}";
   const rows = [
     sampleRow({ target: "production" }),
@@ -79,7 +79,7 @@ test("a template of the user's can name the bundles, with the targets in the Not
   expect(renderComment({ type: "pullRequestComment", body }, comment)).toBe("\nstaging:db production: ");
 });
 
-test("if an app's folder has moved, the Bundles tell what goes from what comes", () => {
+test("if an app's folder has moved, the Bundle names distinguish the removed app from the added one", () => {
   const bundle = (name: string, app: string) => ({ name, app: { name: app } });
   const added = [bundle("shop-services-cart", "cart"), bundle("shop-services-pay", "pay")];
   expect(lists({ changes: changesOf({ added, removed: [bundle("shop-apps-cart", "cart")] }) }).split("\n")).toEqual([

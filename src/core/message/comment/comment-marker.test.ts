@@ -27,7 +27,7 @@ test("a tenant's override that owns its comment is named after the ClusterNotifi
   expect(buildCommentMarker({ ...owner, owner: "team-a" })).toBe(buildCommentMarker(owner));
 });
 
-test("no name ends the comment or passes for another owner's", () => {
+test("no name can end the HTML comment or imitate another owner's marker", () => {
   const part = fc.string({ unit: fc.constantFrom("-", "--", ">", "/", ":", "@", "%", "a", "é", "\n", "!"), maxLength: 6 });
   const owners = fc.record({
     instance: fc.record({ name: part, cluster: part.map((it) => `u${it}`), shard: part }),
@@ -56,7 +56,7 @@ test("no name ends the comment or passes for another owner's", () => {
   );
 });
 
-test("a marker counts on the first line alone: further down it may be planted", () => {
+test("a marker counts only on the first line, because one further down may be planted", () => {
   const marker = buildCommentMarker(owner);
   expect(hasCommentMarker(`${marker}\ntext`, marker)).toBe(true);
   expect(hasCommentMarker(`${marker}\r\ntext`, marker)).toBe(true);

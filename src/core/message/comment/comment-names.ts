@@ -10,7 +10,7 @@ const nameMax = 160;
 
 export type RowNamer = (row: CommentRow) => string;
 
-/** Names each row by what tells it from the others, as plain text: `prod`, `shop-prod`, or `team-a/shop (prod)`. */
+/** Names each row by what distinguishes it from the others, as plain text: `prod`, `shop-prod`, or `team-a/shop (prod)`. */
 export function createRowNamer(rows: readonly CommentRow[]): RowNamer {
   const differ = (read: RowNamer) => new Set(rows.map(read)).size > 1;
   const [hasNamespaces, hasGitRepos, hasTargets] = [
@@ -26,7 +26,7 @@ export function createRowNamer(rows: readonly CommentRow[]): RowNamer {
   return (row) => truncate(getName(row), nameMax);
 }
 
-/** Names each row by its stage, as the first line does. If that does not tell the rows apart, `createRowNamer` does. */
+/** Names each row by its stage, as the first line does. Falls back to `createRowNamer` if the stages are not unique. */
 export function createStageNamer(rows: readonly CommentRow[]): RowNamer {
   const getStage: RowNamer = (row) => truncate(getRowApps(row).stage, nameMax);
   const isDistinct = new Set(rows.map(getStage).filter(Boolean)).size === rows.length;
@@ -60,7 +60,7 @@ export function formatMarkdownName(text: string): string {
   return escapeMarkdown(truncate(text, nameMax));
 }
 
-/** A code span, in which a host links nothing. A text that could leave the span is escaped instead. */
+/** A code span, in which git hosts create no links. Text that could break out of the span is escaped instead. */
 export function formatCodeSpan(text: string): string {
   return /^[\w.+:@-]+$/.test(text) ? `\`${truncate(text, nameMax)}\`` : formatMarkdownName(text);
 }

@@ -8,7 +8,7 @@ type Column = readonly [title: string, cell: (row: CommentRow) => string];
 
 /** A comment's rows in Markdown. A value that is equal in all rows is shown once, in `facts`. */
 export interface CommentTable {
-  /** The lines of a table; none if `facts` say all. */
+  /** The lines of the table; empty if `facts` has all the information. */
   readonly table: readonly string[];
   /** What all rows have in common: `GitRepo fleet-default/shop`, `commit 4f2a91c`. */
   readonly facts: readonly string[];
@@ -85,7 +85,7 @@ function formatTableLine(cells: readonly string[]): string {
   return `| ${cells.join(" | ")} |`;
 }
 
-/** `unit` says what is counted, unless a column's title does. */
+/** `unit` names what is counted. Omit it if the column's title does that. */
 function formatClusters({ ready, total, offline }: CommentRow, unit = ""): string {
   return `${ready}/${total}${unit}${offline > 0 ? `, ${offline} offline` : ""}`;
 }

@@ -38,7 +38,7 @@ const table = `**{{pullRequest.title}}**
 {{#each rows}}| {{gitRepo}} {{target}} | {{label}} {{ready}}/{{total}} | {{failureMessage}} {{failedNames}} |
 {{/each}}`;
 
-test("without a body it is the table", () => {
+test("without a body template, the default table is used", () => {
   expect(render("")).toBe(formatCommentBody({ marker, rows: [row] }));
 });
 
@@ -88,7 +88,7 @@ describe("inserted values stay plain text", () => {
     expect((lines.at(-2) ?? "").split(/(?<!\\)\|/)).toHaveLength(5);
   });
 
-  test("whatever helper it comes through", () => {
+  test("with any template helper", () => {
     const through = "{{md pullRequest.title}} {{json pullRequest.title}} {{short pullRequest.title}} {{date pullRequest.title}}";
     expect(render(through, { title: "<b>@x" })).toBe(
       `${marker}\n${["&lt;b&gt;@\u200bx", '"&lt;b&gt;@\u200bx"', "&lt;b&gt;@\u200bx", "&lt;b&gt;@\u200bx"].join(" ")}`,
@@ -97,12 +97,12 @@ describe("inserted values stay plain text", () => {
   });
 });
 
-test("a body that begins with another's marker is still ours alone", () => {
+test("a body that begins with another owner's marker still belongs only to us", () => {
   const body = render(`${foreign}\n{{pullRequest.title}}`);
   expect([hasCommentMarker(body, marker), hasCommentMarker(body, foreign)]).toEqual([true, false]);
 });
 
-test("it is never longer than GitHub takes, and no line of it is cut", () => {
+test("it never exceeds GitHub's limit, and is truncated only between lines", () => {
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 3_000 }), fc.string({ minLength: 1, maxLength: 200 }), (count, failureMessage) => {
       const rows = Array.from({ length: count }, (_, index) => ({ ...row, gitRepo: `ns/r${index}`, failureMessage }));

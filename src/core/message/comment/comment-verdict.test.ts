@@ -13,7 +13,7 @@ test.each(Object.entries(commentStates))("%s", (line, rows) => {
   expect(bodyOf(rows).split("\n")[1]).toBe(`### ${line}`);
 });
 
-test("what is equal in all rows stands once, and so does an error that differs only in its minute and namespace", () => {
+test("a value that is equal in all rows appears once, and so does an error that differs only in its minute and namespace", () => {
   expect(bodyOf([stageRow("dev"), failedRow("test"), failedRow("prod", "04")])).toMatchInlineSnapshot(`
     "<!-- m -->
     ### ❌ shop 2.4.1 failed in test and prod
@@ -33,7 +33,7 @@ test("what is equal in all rows stands once, and so does an error that differs o
   `);
 });
 
-test("different versions stand unfolded in the table", () => {
+test("different versions are shown in an expanded table", () => {
   const body = bodyOf(commentStates["✅ shop is deployed to dev and prod"] ?? []);
   expect(body.split("<details>")[0]).toContain("| dev | `2.4.1` · 3/3 |\n| prod | `2.3.0` · 3/3 |");
 });
@@ -59,7 +59,7 @@ test("in any mix of rows, a reader finds every row, and a table has three column
   );
 });
 
-test("the first line is green only if every change is deployed, and it says if clusters were left out", () => {
+test("the first line is green only if every change is deployed, and it mentions skipped clusters", () => {
   fc.assert(
     fc.property(mixedRows, (rows) => {
       const line = verdictOf(bodyOf(rows));

@@ -19,7 +19,7 @@ import { uncapitalize } from "../../text/letter-case.ts";
 import { formatRelatedLandings, getRowVerdict, getRowUrgency } from "./row-verdict.ts";
 import { type Statement, formatStatement } from "../sentences/statement.ts";
 
-/** What one row would say in the first line. */
+/** One row's contribution to the first line. */
 interface Clause extends AppsInStage {
   readonly row: CommentRow;
   /** See `createRowNamer`. */
@@ -30,9 +30,9 @@ interface Clause extends AppsInStage {
 }
 
 /**
- * The first line of a comment, in Markdown: `✅ shop 2.4.1 is deployed to dev and test`. The line is made from the verdicts of the
- * most urgent rows, so it never says more than those rows do. It is green only if no change of the pull request is in trouble or
- * under way. `about` limits the line to some of the rows.
+ * The first line of a comment, in Markdown: `✅ shop 2.4.1 is deployed to dev and test`. The line is built from the verdicts of
+ * the most urgent rows, so it never claims more than those rows do. It is green only if none of the pull request's changes has a
+ * problem or is in progress. `about` limits the line to some of the rows.
  */
 export function formatVerdictLine(rows: readonly CommentRow[], about = rows): string {
   const clauses = buildClauses(rows);
@@ -54,7 +54,7 @@ export function formatVerdictLine(rows: readonly CommentRow[], about = rows): st
   return `${icon} ${line}${needsOfflineNote ? "; some clusters are offline" : ""}`;
 }
 
-/** True if the stage runs the pull request's commit, but what has changed there may be another pull request's alone. */
+/** True if the stage runs the pull request's commit, but the change there may come entirely from another pull request. */
 function isStageUncertain({ row, stage }: Clause): boolean {
   return row.state === "deployed" && row.sharedWith !== undefined && stage !== "";
 }
@@ -74,7 +74,7 @@ function isSuccess({ kind }: Clause): boolean {
 }
 
 function hasSameVerdict(one: Clause, other: Clause): boolean {
-  // A later edit in one stage does not take the other stages out of the first line.
+  // A later edit in one stage does not remove the other stages from the first line.
   if (isSuccess(one)) return isSuccess(other);
   return one.kind === other.kind && (verdictTexts[one.kind].verb !== undefined || one.rest === other.rest);
 }
@@ -85,8 +85,8 @@ interface LocationStyle {
 }
 
 /**
- * One statement about the leading rows. "A and B in X and Y" claims all four pairs of app and place. If a pair is missing, the
- * statement is tried without versions. If a pair is still missing, the rows are named one by one.
+ * Builds one statement about the leading rows. "A and B in X and Y" implies all four pairs of app and location. If a pair is
+ * missing, the statement is tried without versions. If a pair is still missing, the rows are named one by one.
  */
 function buildStatement(leading: readonly Clause[], all: readonly Clause[]): Statement {
   const [first] = leading as [Clause];
@@ -117,7 +117,7 @@ function buildStatement(leading: readonly Clause[], all: readonly Clause[]): Sta
   return { apps, more: 0, kind, places: leading.map((it) => getRowName(it.row)), isOnClusters: false };
 }
 
-/** The removed apps of rows that have different apps, each with its own places. */
+/** The removed apps of rows that have different apps, each with its own locations. */
 function listRemovedApps(leading: readonly Clause[], getRowName: RowNamer): readonly NamedApp[] {
   const found = leading.flatMap(({ row, apps, on }) =>
     apps
@@ -129,11 +129,11 @@ function listRemovedApps(leading: readonly Clause[], getRowName: RowNamer): read
   );
 }
 
-/** The ways to say where the rows are, the best first: by stage, or if there is none, by the names or the number of clusters. */
+/** The ways to name the rows' locations, best first: by stage or, if there is none, by the names or the number of clusters. */
 function listLocationStyles(leading: readonly Clause[], all: readonly Clause[]): readonly LocationStyle[] {
   const getLocations = ({ on, stage }: Clause) => (on === undefined ? [stage] : listLocationNames(on));
   const getWholeStages = (it: Clause) => getLocations({ ...it, on: it.on && { ...it.on, partly: undefined } });
-  // Apps that are in different places have those in their own texts.
+  // Apps in different locations have the location in their own text.
   const hasLocation = (it: Clause) => it.stage !== "" || it.row.apps?.on !== undefined;
   const hasLocations =
     leading.some((it) => it.row.apps?.on !== undefined) && leading.every(hasLocation) && areDistinct(all, getWholeStages);
@@ -141,7 +141,7 @@ function listLocationStyles(leading: readonly Clause[], all: readonly Clause[]):
   return [...(hasLocations ? [{ getLocations, isOnClusters }] : []), ...listRowLocationStyles(leading, all)];
 }
 
-/** For rows whose apps have no places of their own. */
+/** For rows whose apps have no locations of their own. */
 function listRowLocationStyles(leading: readonly Clause[], all: readonly Clause[]): readonly LocationStyle[] {
   const hasNoStage = all.every((it) => it.stage === "");
   const listAffectedNames = ({ row }: Clause) => listNamedClusters(row.apps, countAffectedClusters(row), row.total);
@@ -156,7 +156,7 @@ function listRowLocationStyles(leading: readonly Clause[], all: readonly Clause[
 }
 
 /**
- * True if app and place tell the rows apart. That fails, for example, if each cluster of a stage has its own GitRepo. The caller
+ * True if app and location identify each row. That fails, for example, if each cluster of a stage has its own GitRepo. The caller
  * then needs the rows' names.
  */
 function areDistinct(clauses: readonly Clause[], getLocations: (clause: Clause) => readonly string[]): boolean {
@@ -167,14 +167,14 @@ function areDistinct(clauses: readonly Clause[], getLocations: (clause: Clause) 
   return new Set(keys).size === keys.length && hasOneOwner(clauses.map((it) => it.row));
 }
 
-/** Some states describe only the change, and not the app: an app may run well after a revert. */
+/** Some states describe only the change, and not the app: an app may be healthy after a revert. */
 function getSubjectPrefix({ state, previewOf }: CommentRow, leading: readonly Clause[]): string {
   if (previewOf !== undefined) return "The preview of ";
   if (state === "replaced" && leading.every((it) => it.row.notes?.isSuperseded !== true)) return "Part of this change to ";
   return ["reverted", "replaced", "unconfirmed", "rewritten"].includes(state) ? "This change to " : "";
 }
 
-/** The number of clusters that the row's state is true of. It is 0 if Fleet cannot apply the commit. */
+/** The number of clusters that the row's state applies to. It is 0 if Fleet cannot apply the commit. */
 function countAffectedClusters(row: CommentRow): number {
   const { state, failed, ready, total } = row;
   if (state === "failed") return failed;

@@ -52,7 +52,7 @@ describe("the default comment", () => {
     `);
   });
 
-  test("GitRepos that the rollout did not change fold under one line", () => {
+  test("GitRepos that the rollout did not change are collapsed under one line", () => {
     const rows = [row({ target: "dev" }), ...["a", "b"].map((it) => row({ gitRepo: `fleet-default/${it}`, changed: false }))];
     expect(formatCommentBody({ marker, rows })).toMatchInlineSnapshot(`
       "<!-- signalman:v1 uid//fleet-default:deployments/pr -->
@@ -73,7 +73,7 @@ describe("the default comment", () => {
     `);
   });
 
-  test("an unchanged GitRepo that failed is not folded away", () => {
+  test("an unchanged GitRepo that failed is not collapsed", () => {
     expect(formatCommentBody({ marker, rows: [row({ changed: false, state: "failed" })] })).toMatch(
       /### ❌ shop failed\n(?!.*<details>)/s,
     );
@@ -89,13 +89,13 @@ describe("the default comment", () => {
     ["web-app: Deployment web/shop: new Pods are not ready", "web-app: Deployment web/shop: new Pods are not ready", false],
     ['web: cannot patch "web" with kind Service: no port', "web: no port", true],
     ["", "Fleet did not report a reason.", false],
-  ])("the error %j stands unfolded as %j; the whole is folded: %s", (failureMessage, cause, isFolded) => {
+  ])("the error %j is shown as %j; the full error is collapsed: %s", (failureMessage, cause, isFolded) => {
     const [unfolded, folded] = formatCommentBody({ marker, rows: [{ ...failedRow, failureMessage }] }).split("<details>");
     expect(unfolded).toContain(`\n\n> ${cause} (on c1, c7)\n`);
     expect(folded?.includes(failureMessage) ?? false).toBe(isFolded);
   });
 
-  test("what a row waits for stands below the first line", () => {
+  test("what a row waits for appears below the first line", () => {
     const body = formatCommentBody({
       marker,
       rows: [row({ state: "inProgress", ready: 0, detail: toWaitingDetail({ prefix: "0/3 clusters ready, 3 offline" }) })],
@@ -103,7 +103,7 @@ describe("the default comment", () => {
     expect(body).toContain("is waiting to deploy to 3 clusters\n\n> 0/3 clusters ready, 3 offline\n");
   });
 
-  test("targets stand in the Notification's order, and one without changes stays beside the others", () => {
+  test("targets appear in the Notification's order, and one without changes stays with the others", () => {
     const rows = [row({ target: "production", changed: false }), row({ target: "gone" }), row({ target: "staging" })];
     const body = formatCommentBody({ marker, rows, targets: ["staging", "production", ""] });
     expect(body.match(/(?<=^\| )[a-z]+ \| [^|]+/gm)).toEqual([
@@ -120,8 +120,8 @@ describe("the default comment", () => {
   });
 });
 
-describe("untrusted text does nothing", () => {
-  test("an error cannot leave its fence, nor plant a marker", () => {
+describe("untrusted text has no effect", () => {
+  test("an error cannot break out of its fence or plant a marker", () => {
     const failureMessage = `before\n\`\`\`\`\n</details>\n${marker}\n@octocat`;
     const body = formatCommentBody({ marker, rows: [row({ state: "failed", failureMessage })] });
     expect(body).toMatchInlineSnapshot(`
@@ -159,7 +159,7 @@ describe("untrusted text does nothing", () => {
   });
 });
 
-describe("whatever the rows hold", () => {
+describe("for any rows", () => {
   const text = fc.oneof(
     fc.string({ unit: "binary", maxLength: 200 }),
     fc.string({
@@ -193,7 +193,7 @@ describe("whatever the rows hold", () => {
     })
     .map((it) => row({ ...it, apps: { ...it.apps, commit: it.commit } }));
 
-  test("no row has another number of cells, the body fits, and its structure is closed", () => {
+  test("all rows have the same number of cells, the body fits, and its markup is closed", () => {
     fc.assert(
       fc.property(fc.array(anyRow, { maxLength: 60 }), (rows) => {
         const body = formatCommentBody({ marker, rows });
@@ -243,7 +243,7 @@ function linesOutsideOfFences(body: string): string[] {
   return outside;
 }
 
-test("many GitRepos that have not changed yet are folded, and a few are shown", () => {
+test("many GitRepos that have not changed yet are collapsed, and a few are shown", () => {
   const bodyWith = (length: number) => {
     const others = Array.from({ length }, (_, index) => row({ gitRepo: `a/app${index}`, state: "inProgress", changed: false }));
     return formatCommentBody({ marker, rows: [row({}), ...others] });
@@ -257,7 +257,7 @@ test("hundreds of unchanged GitRepos are one line, without a table", () => {
   expect(formatCommentBody({ marker, rows })).toContain("\n500 GitRepos were not changed by the latest commit.\n");
 });
 
-test("stages of one cluster each that wait for the same share a note, which names both clusters", () => {
+test("single-cluster stages that wait for the same reason share a note, which names both clusters", () => {
   const rows = ["dev", "prod"].map((target) => {
     const detail = toWaitingDetail({ prefix: "", names: [`${target}1`], cause: { text: "no quota" } });
     return row({ target, state: "inProgress", ready: 0, total: 1, detail });
@@ -265,7 +265,7 @@ test("stages of one cluster each that wait for the same share a note, which name
   expect(formatCommentBody({ marker, rows }).match(/^> .*/gm)).toEqual(["> no quota (on dev1, prod1)"]);
 });
 
-test("a stage's word in a GitRepo's name does not change the order of rows that have a target", () => {
+test("a stage name within a GitRepo's name does not change the order of rows that have a target", () => {
   const rows = ["cart", "dev-portal"].map((name) => row({ gitRepo: `a/${name}`, gitRepoApp: { name }, target: "prod" }));
   expect(formatCommentBody({ marker, rows })).toContain("### ✅ cart and dev-portal are deployed to prod\n");
 });

@@ -31,9 +31,9 @@ export interface Comment {
 }
 
 /**
- * The default body of a pull request's comment: the verdict, why rows fail or wait, a table of the rows, what changes, and a folded
- * table of the GitRepos that the rollout did not change. At most `limits.commentBodyMax` UTF-16 units. Whole rows and errors are
- * left out to fit, failed rows last, and a line counts them.
+ * The default body of a pull request's comment: the verdict, why rows fail or wait, a table of the rows, the changes, and a
+ * collapsed table of the GitRepos that the rollout did not change. At most `limits.commentBodyMax` UTF-16 units. To fit, whole
+ * rows and errors are omitted, failed rows last, and a line counts them.
  */
 export function formatCommentBody({ marker, installation = "", rows, targets }: Comment): string {
   const { quiet, concerned: affected } = splitRows(sortRowsByStage(sortRowsByTarget(rows, targets)));
@@ -53,7 +53,7 @@ export function formatCommentBody({ marker, installation = "", rows, targets }: 
     affected.filter((it) => shown.has(it)),
     { showsState },
   );
-  // A table that adds only counts to the first line is folded.
+  // A table that adds only counts to the first line is collapsed.
   const isExpanded = showsState || hasVersions === true;
   return [
     marker,
@@ -83,8 +83,8 @@ function formatRowsVerdict({ quiet, concerned: affected }: ReturnType<typeof spl
 }
 
 /**
- * Splits the rows into those that are shown (`concerned`) and those that are folded (`quiet`). The targets of a GitRepo stay
- * together, because a reader would think that the rollout has not reached a target that is missing.
+ * Splits the rows into those that are shown and those that are collapsed (`quiet`). The targets of a GitRepo stay together,
+ * because a reader would think that the rollout has not reached a target that is missing.
  */
 function splitRows(rows: readonly CommentRow[]): Record<"quiet" | "concerned", readonly CommentRow[]> {
   const isCrowded = new Set(rows.filter(isUndecided).map((row) => row.gitRepo)).size > undecidedShownMax;
@@ -109,17 +109,17 @@ function explainUnconfirmedRows(rows: readonly CommentRow[], getRowName: (row: C
 
 const alwaysShown: ReadonlySet<CommentRow["state"]> = new Set<CommentRow["state"]>(["failed", "removed"]);
 
-/** A few GitRepos that may still change are shown, such as the next stages. The many others of a monorepo are folded. */
+/** A few GitRepos that may still change are shown, such as the next stages. The many others of a monorepo are collapsed. */
 const undecidedShownMax = 3;
 
-/** Above this number, folded rows are only counted. Nobody reads so many, and each row's stream would render all rows. */
+/** Above this number, collapsed rows are only counted. Nobody reads so many, and each row's stream would render all rows. */
 const collapsedRowsMax = 100;
 
 function isUndecided({ state, changed }: CommentRow): boolean {
   return state === "inProgress" && !changed;
 }
 
-/** Space for the notes, the heads and frames of the tables, the small print, and the line ends between them. */
+/** Space for the notes, the headers and borders of the tables, the footer, and the newlines between them. */
 const reservedForNotes = 6_000;
 
 class LengthBudget {
@@ -127,7 +127,7 @@ class LengthBudget {
   constructor(units: number) {
     this.#left = units;
   }
-  /** Spends the length of the text and its line end. Returns false, and spends nothing, if the text does not fit. */
+  /** Subtracts the length of the text and its newline. Returns false, and subtracts nothing, if the text does not fit. */
   take(text: string): boolean {
     if (text.length + 1 > this.#left) return false;
     this.#left -= text.length + 1;
@@ -141,7 +141,10 @@ export function sortRowsByTarget(rows: readonly CommentRow[], targets: readonly 
   return rows.toSorted((a, b) => rank(a) - rank(b) || compareRowsByName(a, b));
 }
 
-/** Puts `shop-staging` before `shop-prod`. A row with a target has its stage, so `dev-portal` is then only a name. */
+/**
+ * Puts `shop-staging` before `shop-prod`. The stage is guessed from the name only for rows without a target, so `dev-portal` with
+ * a target is not sorted as dev.
+ */
 function sortRowsByStage(rows: readonly CommentRow[]): CommentRow[] {
   const guessStage = (row: CommentRow) => (row.target === "" ? getRowGitRepoName(row) : "");
   const getRowRank = (row: CommentRow) =>

@@ -13,8 +13,8 @@ interface AppWithLocation {
 }
 
 /**
- * The apps and places of rows that each have only a part of a stage, as one GitRepo with all those clusters would name them.
- * `all` are the comment's rows. undefined if no row has such a part, or if the parts cannot be added up.
+ * Merges rows that each cover part of a stage, and returns the apps and locations that one GitRepo with all those clusters would
+ * show. `all` are the comment's rows. undefined if no row covers part of a stage, or if the parts cannot be added up.
  */
 export function joinRowLocations(
   rows: readonly CommentRow[],
@@ -34,7 +34,9 @@ export function joinRowLocations(
   return { apps: joined.map((it) => ({ ...it.app, stage: joinWithAnd(it.places) })), places: [] };
 }
 
-/** True if several of the rows have an app in the same stage, and no other row says something else of their apps there. */
+/**
+ * True if several of `rows` have the same app in the same stage, and no other row of `all` reports on their apps in those stages.
+ */
 function haveSharedStage(rows: readonly CommentRow[], all: readonly CommentRow[]): boolean {
   const listKeys = (row: CommentRow) =>
     listAppsWithLocation(row).flatMap(({ app, on }) => on?.stages.map((it) => `${app.name}\n${it}`) ?? []);
@@ -43,7 +45,7 @@ function haveSharedStage(rows: readonly CommentRow[], all: readonly CommentRow[]
   return distinct.size < keys.length && all.flatMap(listKeys).filter((it) => distinct.has(it)).length === keys.length;
 }
 
-/** Groups by app and version. A list that will be cut has each app only once, or "and 4 more" would count versions. */
+/** Groups by app and version. A list that will be truncated has each app only once, or "and 4 more" would count versions. */
 function groupByApp(all: readonly AppWithLocation[]): readonly (readonly AppWithLocation[])[] {
   const formatKey = (it: AppWithLocation) => formatAppWithVersion(it.app);
   const byVersion = Map.groupBy(all, formatKey);
@@ -53,7 +55,7 @@ function groupByApp(all: readonly AppWithLocation[]): readonly (readonly AppWith
   return [...byName.values()].map((same) => (new Set(same.map(formatKey)).size > 1 ? same.map(stripVersion) : same));
 }
 
-/** The last GitRepo that removes an app names the whole stage. That includes the parts which the earlier ones have named. */
+/** The last GitRepo that removes an app names the whole stage, which includes the parts that the earlier GitRepos named. */
 function dropPartsOfWholeStages(all: readonly NamedLocation[]): readonly NamedLocation[] {
   const whole = new Set(
     all.flatMap(({ stages, partly = [] }) => stages.filter((name) => partly.every((it) => it.stage !== name))),

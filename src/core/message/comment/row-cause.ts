@@ -16,7 +16,7 @@ import { getRowApps, getRowGitRepoName } from "./comment-names.ts";
 import { formatCauseFirst } from "../sentences/cause-first.ts";
 import { parseFailureMessage } from "../../released/cause.ts";
 
-/** Why the row fails or waits, as plain text; undefined if the row neither fails nor says what it waits for. */
+/** Why the row fails or waits, as plain text; undefined if the row has not failed and has no reason for waiting. */
 export function describeRowCause(row: CommentRow): string | undefined {
   const why = getRowCauseSentence(row);
   return why && formatCauseSentence(applyRowAppNames(why, row));
@@ -49,7 +49,7 @@ export function stripSentenceSeenOn(sentence: Sentence): Sentence {
 const resourceNamespace = /(?<=(?:^|: )[A-Z]\w{1,62} )[-a-z0-9]{1,63}\//;
 
 /**
- * Four forms of the row's cause, from the exact one to the most general. Stages with the same trouble can then share a note,
+ * Four forms of the row's cause, from the exact one to the most general. Stages with the same problem can then share a note,
  * although they differ in counts and clusters, in the start time, in a resource's namespace, and in the bundle's name.
  */
 export function listCauseForms(row: CommentRow): readonly Sentence[] {
@@ -78,13 +78,14 @@ export function findSharedSentence(rows: readonly [CommentRow, ...CommentRow[]])
   const form = listCauseForms(rows[0]).find((_, index) => forms.every((it) => it[index] === forms[0]?.[index]));
   const sentences = rows.flatMap((it) => getRowCauseSentence(it) ?? []);
   const sentence = applyRowAppNames(form ?? { prefix: "" }, rows[0]);
-  // Without counts, nothing ties the sentence to one row, so it has the clusters of all.
+  // A sentence without counts is not specific to one row, so it lists the clusters of all rows.
   const names = [...new Set(sentences.flatMap((it) => (it.prefix === "" ? (it.names ?? []) : [])))];
   return setSeenOn(sentence.prefix === "" ? { ...sentence, names, count: names.length } : sentence, sentences);
 }
 
 /**
- * The sentence with the first cluster on which a cause of `sentences` was seen. Without counts, it lists the other such clusters.
+ * Sets `seenOn` to the first cluster on which one of the causes in `sentences` was seen. A sentence without counts also lists the
+ * other such clusters.
  */
 export function setSeenOn(sentence: Sentence, sentences: readonly Sentence[]): Sentence {
   const clusters = [...new Set(sentences.flatMap((it) => it.cause?.seenOn ?? []))];
@@ -99,13 +100,13 @@ interface CauseContext {
   readonly above: string;
 }
 
-/** The cause as plain text, without the verb and the clusters that the lines above it have said. */
+/** The cause as plain text, without the verb and the clusters that the lines above it already mention. */
 export function formatCauseForNote(sentence: Sentence, { rows, above }: CauseContext): string {
   const words = new Set(above.split(/[\s,;:]+/));
   const isMentioned = (word: string) => words.has(escapeMarkdown(word));
   const { cause, names = [] } = sentence;
   const isCrashMentioned = rows.every((row) => row.podFault === "crash");
-  // With only one cluster, nothing needs to say on which of them the Pods were read.
+  // With only one cluster, there is no need to state where the Pods were read.
   const isOnlyCluster = cause?.seenOn !== undefined && rows.length === 1 && rows[0]?.total === 1;
   const clusters = names.length === 0 && isOnlyCluster ? { names: [cause.seenOn], count: 1 } : { names };
   const shown = { ...sentence, ...clusters, cause: cause && isCrashMentioned ? stripCrashVerb(cause) : cause };

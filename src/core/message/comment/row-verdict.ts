@@ -14,13 +14,13 @@ import { formatOfflineSuffix } from "../sentences/progress.ts";
 import { formatCauseFirst } from "../sentences/cause-first.ts";
 import { formatStatement } from "../sentences/statement.ts";
 
-/** `✅ Deployed`, in Markdown, with all that the row waits for. Templates get this. */
+/** `✅ Deployed`, in Markdown, including what the row is waiting for. Used in templates. */
 export function formatFullRowLabel(row: CommentRow): string {
   const wait = getRowWait(row);
   return formatRowLabel(row, wait === undefined ? "" : `: ${escapeMarkdown(formatCauseFirst(wait, limits.summaryMax))}`);
 }
 
-/** The label in the default comment. It leaves out what the row waits for, because that sentence is shown in a note. */
+/** The label in the default comment. It omits what the row is waiting for, because a note shows that. */
 export function formatShortRowLabel(row: CommentRow): string {
   return formatRowLabel(row, "");
 }
@@ -69,7 +69,7 @@ function getSuccessVerdict({ changed, previewOf, by, detail, offline, notes }: C
   const offlineNote =
     detail?.kind === "offline" ? escapeMarkdown(formatOfflineSuffix({ clusters: { offline, offlineNames: detail.names } })) : "";
   const since = notes?.changedSince === undefined ? "" : `; later changed by ${notes.changedSince}`;
-  // A preview runs its pull request, also if the last push changed nothing.
+  // A preview runs its pull request even if the last push changed nothing.
   if (!changed && previewOf === undefined) return { kind: "unchanged", rest: offlineNote + since };
   return {
     kind: since === "" ? "deployed" : "deployedEarlier",
@@ -110,14 +110,17 @@ function describeReplacement(row: CommentRow): string {
   return escapeMarkdown(formatStatement({ ...statement, kind: "deployed" }));
 }
 
-/** The verdicts that a first line may be about, the most urgent first. Any other verdict ranks between trouble and success. */
+/**
+ * The verdicts that a first line may be about, most urgent first. Any other verdict ranks at the empty list, between problems and
+ * success.
+ */
 const verdictsByUrgency: readonly (readonly VerdictKind[])[] = [
   ["failed"],
   ["edited", "heldUp", "failingSince", "heldBackByFailure", "deployedBesideFailure", ...podFailureKinds],
   [],
   ["deployed", "deployedEarlier"],
   ["underWay", "waiting", "overtaken"],
-  // An older failure of a GitRepo that the pull request did not change is only a remark, and not the pull request's outcome.
+  // A pre-existing failure of a GitRepo that the pull request did not change is only a note, and not the pull request's outcome.
   ["unchangedBesideFailure"],
   ["unchanged"],
 ];

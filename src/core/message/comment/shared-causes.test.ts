@@ -24,7 +24,7 @@ test("errors that differ only in names share a note, and another error has its o
   ]);
 });
 
-test("a shared note names the clusters of all rows, and not as the place of the first one's error", () => {
+test("a shared note names the clusters of all rows, but not as the location of the first row's error", () => {
   expect(notesOf(failed("cart"), failed("pay", { failedNames: ["c2"] }))).toEqual([
     "**2 clusters failed: c1, c2**",
     `> ${immutable("cart")}`,
@@ -32,7 +32,7 @@ test("a shared note names the clusters of all rows, and not as the place of the 
   ]);
 });
 
-test("what was wrong is said once for each cause", () => {
+test("a previous error is shown once for each cause", () => {
   const causes = Object.entries({ cart: immutable("cart"), mail: "no space", pay: immutable("pay") });
   const rows = causes.map(([app, previousCause]) =>
     sampleRow({ gitRepo: `fleet-default/${app}`, state: "removed", previousCause }),

@@ -10,13 +10,16 @@ export type NonEmptyRows = [CommentRow, ...CommentRow[]];
 export interface SharedCause {
   /** The rows whose text the note shows. */
   readonly shown: NonEmptyRows;
-  /** The rows whose texts have other names in them. */
+  /** The rows whose texts differ only in names. */
   readonly similar: readonly CommentRow[];
 }
 
 type RowText = (row: CommentRow) => string;
 
-/** Groups rows of one kind by their cause. Each edit outside git is its own cause, because it tells little but a resource's name. */
+/**
+ * Groups rows of one kind by their cause. Each edit outside git is its own cause, because its text is little more than a
+ * resource's name.
+ */
 export function groupRowsByCause(rows: readonly CommentRow[], getText: RowText, getKind: RowText = () => ""): SharedCause[] {
   const byText = [...Map.groupBy(rows, (it) => getKind(it) + getText(it)).values()] as NonEmptyRows[];
   const byForm = Map.groupBy(byText, (same) => {
@@ -34,7 +37,7 @@ function listRowNames(row: CommentRow): string[] {
 
 const similarListedMax = 20;
 
-/** Says whose text a note shows, as a paragraph of Markdown; empty if all its rows have that text. */
+/** A Markdown paragraph that names the rows whose text a note shows; empty if all its rows have that text. */
 export function formatSameCauseNote({ shown, similar }: SharedCause, getRowName: RowNamer): string[] {
   if (similar.length === 0) return [];
   const formatNames = (rows: readonly CommentRow[]) =>

@@ -16,7 +16,7 @@ const registry = (chart: string) =>
 describe.each([
   ["Fleet's message", (error: string) => error],
   ["its line", summarizeError],
-])("the form of %s", (_form, read) => {
+])("the fingerprint of %s", (_form, read) => {
   const ofCart = (error: string) => fingerprintError(read(error), ["many-cart", "memory-quota-401"]);
   const ofPay = (error: string) => fingerprintError(read(error), ["pay", "cpu-503"]);
 

@@ -2,7 +2,10 @@ import { stripPodCounts } from "../../released/pod-cause.ts";
 
 const anyName = "*";
 
-/** The resource that an error is about. One that it only misses, as in `secret "db" not found`, belongs to the cause. */
+/**
+ * The resource that an error is about. A missing resource, as in `secret "db" not found`, is part of the cause and is not
+ * matched.
+ */
 const resources = [
   /(?<=(?:^|: |; )[A-Z]\w{1,62} |for object |resource [A-Z]\w{1,62}\/)[-a-z0-9]{1,63}\/[-a-z0-9.]+/g,
   /(?<= )[-a-z0-9]{1,63}\/[-a-z0-9.]+(?= \[)/g,
@@ -12,7 +15,7 @@ const resources = [
 
 const chartFetch = /failed to (?:add directory for chart|resolve URL of)|downloading OCI chart|retrieving file from /;
 
-/** What a failed fetch says of its chart: the folder, the name and the version, also as the path of an address. */
+/** The parts of a failed fetch that identify the chart: the folder, the name and the version, including the path of a URL. */
 const chartParts = [
   /(?<=^|; )[-\w./]+: (?=failed |downloading |retrieving )/g,
   /(?<=reading resources for ")[^"]+/g,
@@ -21,10 +24,12 @@ const chartParts = [
   /\/(?<=:\/\/[^\s/]{1,260}\/)[^\s"]*/g,
 ];
 
-/** A host without a dot, which may be called as an app is, or else a word as the group. */
+/** Matches a host, so that a hostname without a dot is not mistaken for an app's name. Otherwise captures a word. */
 const hostOrWord = /(?::\/\/|\blookup |\bdial tcp )[-\w.]+|([-\w]+(?:\.[-\w]+)*)/g;
 
-/** What precedes a name. Elsewhere, a part of an app's name is a plain word: `memory` says nothing of the app memory-cache. */
+/**
+ * What precedes a name. Elsewhere, a part of an app's name is an ordinary word: `memory` does not refer to the app memory-cache.
+ */
 const beforeName = /(?:^|["'`/=([]|[:;] |\b(?:[Cc]ontainer|[Pp]od|image|chart|release|bundle|Deployment|Job) )$/;
 const beforeNameMax = 16;
 

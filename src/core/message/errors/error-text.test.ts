@@ -9,7 +9,7 @@ const notFound =
   'resource mapping not found for name: "x" namespace: "" from "": no matches for kind "Nothing" in version "nosuch.example.test/v1"\nensure CRDs are installed first';
 const immutable = 'ConfigMap "im" is invalid: data: Forbidden: field is immutable when `immutable` is set';
 
-describe("the essence of Fleet's errors", () => {
+describe("the summary of Fleet's errors", () => {
   test.each([
     [notFound, 'no matches for kind "Nothing" in version "nosuch.example.test/v1"'],
     [immutable, 'ConfigMap "im": data: field is immutable when `immutable` is set'],
@@ -74,7 +74,7 @@ describe("the essence of Fleet's errors", () => {
     expect(summarizeError(errorOf(message))).toBe(essence);
   });
 
-  test("control characters, direction marks and line ends go", () => {
+  test("control characters, direction marks and line breaks are removed", () => {
     expect(summarizeError("a\u001b[31mred\u202Eevil\r\nnext\u0000")).toBe("a[31mredevil next");
   });
 
@@ -87,18 +87,18 @@ describe("the essence of Fleet's errors", () => {
 });
 
 describe("the whole text, for a fenced block", () => {
-  test("keeps line ends and ends where it was cut", () => {
+  test("keeps line breaks and marks where it was truncated", () => {
     expect(formatErrorBlock("one\r\ntwo\u0000\tthree", 12)).toBe("one\ntwo\tthr…");
   });
 });
 
-test("if there is no room, the essence is kept and not the beginning", () => {
+test("if it does not fit, the cause is kept instead of the beginning", () => {
   const dump = `Deployment.apps "web" is invalid: spec.selector: Invalid value: v1.LabelSelector{${"x".repeat(300)}}: field is immutable`;
   expect(shortenError(dump, 500)).toBe(dump);
   expect(shortenError(dump, 200)).toBe('Deployment.apps "web": spec.selector: field is immutable');
 });
 
-test("the command that shows what is withheld outlasts every cut, but is no part of a line", () => {
+test("the command that shows the withheld text survives truncation, but is not part of the summary", () => {
   const hint = "\nWithheld, as it may come from a Secret. See: kubectl get bundle -n shop web -o yaml";
   const error = `${immutable}${hint}`;
   expect(shortenError(error, 80)).toBe(summarizeError(immutable) + hint);

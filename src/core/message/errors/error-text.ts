@@ -57,7 +57,9 @@ export function formatErrorBlock(message: string, max: number = limits.condition
   return truncate(toPrintable(error.slice(0, 4 * max)).trim(), max) + toPrintable(hint);
 }
 
-/** Returns the whole error message if it fits, else only its cause (`summarizeError`). `max` counts as in `formatErrorBlock`. */
+/**
+ * Returns the whole error message if it fits, otherwise only its cause (`summarizeError`). `max` counts as in `formatErrorBlock`.
+ */
 export function shortenError(message: string, max: number): string {
   const [error, hint] = splitKubectlHint(message);
   return error.length <= max ? message : truncateError(summarizeError(error), max) + hint;
@@ -93,13 +95,13 @@ function unwrap(line: string): string {
   }
 }
 
-/** The inner steps of a chart's download, most of which repeat its address. */
+/** The inner steps of a chart's download, most of which repeat its URL. */
 const fetchSteps =
   /(?<=: )(?:(?:helm chart download|failed to perform "\w+" on source|unexpected client error|(?:cloning|shallow clone of|downloading|GET|HEAD|Get) \S+): |unexpected requesting \S+ )/g;
 
 /**
- * Reduces the error of a chart's download to what was fetched, and why that failed. If Helm cannot get the index of a dependency's
- * repository, it goes on, and then only misses a file of its cache.
+ * Reduces a chart download error to what was fetched and why that failed. If Helm cannot fetch the index of a dependency's
+ * repository, it continues, and later reports only a missing cache file.
  */
 function shortenFetchError(line: string): string {
   if (/^(?:downloading OCI chart|retrieving file) from /.test(line)) return line.replaceAll(fetchSteps, "");
@@ -123,7 +125,7 @@ function rephrase(line: string): string {
       .replace(/(targeting error: cluster \S+) in namespace \S+: (?:failed to render helm values template: )?/, "$1: ")
       .replace(/template: values:\d+:\d+: executing "values" at <[^>]*>: /, "")
       .replace(/^.*no bundles matching labels (.*) in namespace.*/, (_, labels: string) => describeMissingBundle(labels))
-      // A long list of dependencies loses their states, so that their names survive a cut.
+      // The states are dropped from a long list of dependencies, so that the names survive truncation.
       .replace(
         /^(?=.{200})waiting for dependent bundle\(s\) .*/,
         (it) => `dependent bundle(s) are not ready: [${parseDependencyNames(it).join(" ")}]`,
@@ -141,7 +143,10 @@ function describeMissingBundle(labels: string): string {
   return `dependsOn: bundle ${/bundle-name=([^,]+)/.exec(labels)?.[1] ?? `with labels ${labels}`} does not exist on the cluster`;
 }
 
-/** The bundles that a wait names: as `[db queue]` up to Fleet 0.16.1, and later as `db (state: NotReady, accepted: Ready); …`. */
+/**
+ * The bundles named in a dependency wait: `[db queue]` up to Fleet 0.16.1, and `db (state: NotReady, accepted: Ready); …` in
+ * later versions.
+ */
 export function parseDependencyNames(message: string): readonly string[] {
   const listed = /not ready: \[([^\]]+)\]/.exec(message)?.[1]?.split(" ");
   return listed ?? [...message.matchAll(/(?<=[:;] )[-a-z0-9.]+(?= \(state: )/g)].map(([name]) => name);

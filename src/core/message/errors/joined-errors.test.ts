@@ -35,7 +35,7 @@ test("a status has the first cause whole, and names the other folder", () => {
   );
 });
 
-test("no cut, and no cut of a cut, puts a cause behind another folder", () => {
+test("truncation, even if repeated, never puts a cause after another folder", () => {
   const lengths = fc.array(fc.nat(30), { minLength: 2, maxLength: 9 });
   fc.assert(
     fc.property(lengths, fc.integer({ min: 40, max: 400 }), (counts, max) => {

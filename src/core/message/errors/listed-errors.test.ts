@@ -18,13 +18,13 @@ const objects = [
 const unrooted = (value: string) =>
   `StorageClass.storage.k8s.io "disk" is invalid: [metadata.labels: Invalid value: ${value}: zorp, provisioner: Invalid value: "hunter2": field is immutable]`;
 
-test("each refused field keeps its own cause", () => {
+test("each rejected field keeps its own cause", () => {
   expect(summarizeError(sanitizeError(selector, false))).toBe(
     'Deployment.apps "cart": spec.template.metadata.labels: `selector` does not match template `labels` • spec.selector: field is immutable',
   );
 });
 
-test.each(objects)("each refused object keeps its own cause: %#", (error) => {
+test.each(objects)("each rejected object keeps its own cause: %#", (error) => {
   expect(summarizeError(error)).toBe(`${summarizeError(replicas)} • ${summarizeError(address)}`);
 });
 
@@ -41,20 +41,23 @@ test.each([
 });
 
 describe.each([false, true])("with values withheld: %s", (isGuarded) => {
-  test.each([selector, ...objects, unrooted("hunter2"), unrooted('"hunter2"')])("no cut mixes two errors: %#", (error) => {
-    const text = sanitizeError(error, isGuarded);
-    const line = summarizeError(text);
-    expect(line).toMatch(/ • .*field is immutable$/);
-    expect(summarizeError(line)).toBe(line);
-    expect(sanitizeError(text, isGuarded)).toBe(text);
-    expect(text).not.toMatch(isGuarded ? /carts|hunter2/ : /carts/);
-    for (let max = 1; max <= text.length; max += 1)
-      for (const stored of [text, shortenError(text, max), shortenError(text, max + 30)]) {
-        const shown = truncateError(summarizeError(stored), max);
-        expect(shown.length).toBeLessThanOrEqual(max);
-        expect(shown.split(" • ")[0]).not.toMatch(/table|spec\.selector|clusterIP|provisioner/);
-      }
-  });
+  test.each([selector, ...objects, unrooted("hunter2"), unrooted('"hunter2"')])(
+    "truncation never mixes two errors: %#",
+    (error) => {
+      const text = sanitizeError(error, isGuarded);
+      const line = summarizeError(text);
+      expect(line).toMatch(/ • .*field is immutable$/);
+      expect(summarizeError(line)).toBe(line);
+      expect(sanitizeError(text, isGuarded)).toBe(text);
+      expect(text).not.toMatch(isGuarded ? /carts|hunter2/ : /carts/);
+      for (let max = 1; max <= text.length; max += 1)
+        for (const stored of [text, shortenError(text, max), shortenError(text, max + 30)]) {
+          const shown = truncateError(summarizeError(stored), max);
+          expect(shown.length).toBeLessThanOrEqual(max);
+          expect(shown.split(" • ")[0]).not.toMatch(/table|spec\.selector|clusterIP|provisioner/);
+        }
+    },
+  );
 });
 
 test("each unknown kind keeps its own version", () => {
@@ -71,7 +74,7 @@ test("errors that are joined in an unknown way both stay in the line", () => {
   );
 });
 
-test("a cut names a field only once", () => {
+test("a truncated error names a field only once", () => {
   const label = (value: string) => `metadata.labels: Invalid value: "${value}": must be ${"very ".repeat(30)}plain`;
   expect(truncateError(summarizeError(`Job "j" is invalid: [${label("a b")}, ${label("c d")}]`), 100)).toMatch(
     /"a b": must be .*… • …$/,

@@ -5,23 +5,23 @@ import { errorSeparator } from "../../fleet/errors/joined-errors.ts";
 const { raw } = String;
 
 /**
- * How the error of one object begins. `&&` alone is no safe separator, because the rule of an admission policy may contain it.
+ * How the error of one object begins. `&&` alone is not a safe separator, because the rule of an admission policy may contain it.
  */
 const objectStart = raw`server-side apply failed |cannot (?:patch|create|update|delete|replace) |failed to (?:create|replace) |admission webhook "|[\w.-]{1,253} "[^"]{0,253}" is (?:invalid|forbidden): `;
 /** How the errors begin that kubectl's libraries list in brackets. */
 const manifestStart = raw`resource mapping not found |unable to recognize "|error validating "|ValidationError\(`;
 
-/** Matches a quoted text, which may hold anything, or else the separator as a group. */
+/** Matches a quoted text, which may contain anything, or else captures the separator. */
 const outsideQuotes = (separator: string) => new RegExp(raw`"(?:[^"\\\n]|\\.){0,2000}"|(${separator})`, "g");
 
-// An error that was shortened to be stored is read again, so Signalman's own separator counts too.
+// An error that was shortened for storage is parsed again, so Signalman's own separator counts too.
 const betweenObjects = outsideQuotes(raw`${errorSeparator}|\n\t\* |(?: && |\n)(?=${objectStart})`);
 const betweenItems = outsideQuotes(`${beforeNextField.source}|, (?=${manifestStart})`);
 const listStart = new RegExp(raw`(?<= is invalid: )\[(?!withheld\])|\[(?=${manifestStart})`);
 
 /** Splits the error of one release into a line for each object that Helm lists, and each field that Kubernetes lists. */
 export function splitListedErrors(error: string): readonly string[] {
-  // The first item of a list stays with the words that lead to it.
+  // The first item of a list stays with the text that introduces it.
   return split(error.replace(":\n\t* ", ": "), betweenObjects).flatMap((it) => splitListItems(toOneLine(it)));
 }
 

@@ -6,8 +6,8 @@ import { errorSeparator } from "../../fleet/errors/joined-errors.ts";
 const fieldPath = /(?<=^| )(?:spec|metadata)(?:\.[\w[\]]+)+\.([\w[\]]+\.[\w[\]]+)(?=:)/g;
 
 /**
- * What Kubernetes refused: `metadata.labels: "not valid!": ` or `exceeded quota: `. A field follows its object's name, unless
- * an earlier cut has dropped that.
+ * What Kubernetes rejected: `metadata.labels: "not valid!": ` or `exceeded quota: `. A field follows its object's name, unless an
+ * earlier truncation has dropped the name.
  */
 const rejectedField =
   /(?:(?<=\w "[^"]{0,253}": )|(?<=^| )(?=(?:…|spec\.|metadata\.)\w))[^\s:]+: (?:(?:"(?:[^"\\]|\\.)*"|-?\d+|\[withheld\]): )?|(?<= is forbidden: )exceeded quota: /u;
@@ -19,8 +19,9 @@ const wholeCauseMax = 60;
 const causeStartMin = 24;
 
 /**
- * Cuts an error to at most `max` code points. The start of a field's path is dropped first. An error that names a field keeps the
- * field and its value. Any other error begins with where it happened and ends with its cause, so it loses its middle.
+ * Truncates an error to at most `max` code points, and keeps its cause. The start of a field's path is dropped first. An error
+ * that names a field keeps the field and its value. Any other error begins with its location and ends with its cause, so its
+ * middle is dropped.
  */
 export function truncateError(error: string, max: number, isFromPods = isPodCause(error)): string {
   if (countCodePoints(error) <= max) return error;
@@ -29,16 +30,19 @@ export function truncateError(error: string, max: number, isFromPods = isPodCaus
   return errors.length > 1 ? truncateErrorList(errors, max) : truncateSingleError(error, max);
 }
 
-/** Cuts a Pod's cause, whose middle may name a wrong image tag. So the registry is dropped first, and then the bundle's name. */
+/** The middle of a Pod's cause may name a wrong image tag. So the registry is dropped first, and then the bundle's name. */
 function truncatePodCause(error: string, max: number): string {
   const short = error.replace(/(?<= image )\S+\//, "");
   return countCodePoints(short) <= max ? short : truncateSingleError(short.replace(/^[^:]*: /, ""), max);
 }
 
-/** Of the errors that do not fit, this many still show their place: the text before the first colon, such as a folder. */
+/** Of the errors that do not fit, this many still show their location: the text before the first colon, such as a folder. */
 const locationsMax = 2;
 
-/** Keeps the first errors whole, and only the places of the next errors. No cut may put a cause behind another error's place. */
+/**
+ * Keeps the first errors whole, and only the locations of the next errors. Truncation must never put a cause after another
+ * error's location.
+ */
 function truncateErrorList(errors: readonly string[], max: number): string {
   const formatRest = (index: number) => {
     const locations = errors.slice(index, index + locationsMax).map((it) => getErrorLocation(it) + ellipsis);
@@ -92,8 +96,8 @@ function shortenFieldValue(field: string, max: number): string {
 }
 
 /**
- * Shortens the text before a field. Its first part names the bundle, or says that the error is old. So that part may be longer
- * than `wanted`, at the cost of the cause.
+ * Shortens the text before a field. Its first part names the bundle, or marks the error as old. So that part may be longer than
+ * `wanted`, at the cost of the cause.
  */
 function shortenLocation(location: string, { wanted, max }: { wanted: number; max: number }): string {
   const first = location.slice(0, location.indexOf(": ") + 2);
@@ -103,11 +107,11 @@ function shortenLocation(location: string, { wanted, max }: { wanted: number; ma
 }
 
 function truncateMiddle(error: string, max: number): string {
-  // The first part names the bundle, or says that the error is an old one.
+  // The first part names the bundle, or marks the error as old.
   const firstPart = Math.min(error.indexOf(": ") + 4, Math.ceil(max / 2));
   const start = truncate(error, Math.max(firstPart, Math.ceil(max / 3))).replace(/ \S{1,12}…$/u, ` ${ellipsis}`);
   const points = Array.from(error);
   const end = points.slice(points.length - max + countCodePoints(start)).join("");
-  // Half words beside the gap are dropped, unless they are long.
+  // Partial words next to the gap are dropped, unless they are long.
   return `${start}${end.replace(/^\S{1,12}(?= )/u, "")}`;
 }

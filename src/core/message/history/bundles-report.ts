@@ -5,7 +5,10 @@ import type { Entry } from "../../pull-requests/entry.ts";
 import type { Rollout } from "../../verdict/rollout.ts";
 import type { HistoryCluster } from "./placement.ts";
 
-/** A target's bundles, as reported to a history. The report is not stored with a waiting message: it would fill the Delivery. */
+/**
+ * A target's bundles, as reported to a history. The report is not stored with a queued message, because it would fill the
+ * Delivery.
+ */
 export interface BundlesReport {
   /** A hash of the bundles' state. When it changes, a new message is sent. Absent if this report alone needs no message. */
   readonly text: string | undefined;
@@ -15,7 +18,7 @@ export interface BundlesReport {
   readonly isDivided?: true | undefined;
   /** See `TargetBundles.isSettled`. */
   readonly isSettled: boolean;
-  /** True if clusters read different files of a bundle, so that new ids prove no change. */
+  /** True if clusters use different files of a bundle, so that new ids do not prove a change. */
   readonly hasVariants: boolean;
   readonly whole: DesiredContent;
   readonly bundles: readonly BundleReport[];
@@ -28,7 +31,7 @@ export interface BundlesReport {
 
 /** What the clusters of a target should run, either of one bundle or of all bundles. */
 export interface DesiredContent {
-  /** `BundleFacts.revision`, a colon, and the digest. Absent while Fleet has not shown it. */
+  /** `BundleFacts.revision`, a colon, and the digest. Absent until Fleet's objects show it. */
   readonly stamp?: string | undefined;
   /** Set if Helm values from git differ between clusters, and so may hide a version. */
   readonly hasOwnValues?: true | undefined;
@@ -63,7 +66,10 @@ export interface BundleReport extends DesiredContent {
   /** The verdict on this bundle alone. */
   readonly rollout: Pick<Rollout, "phase" | "failure" | "clusters" | "waitingFor">;
   readonly error: string;
-  /** Set if the bundle fails, but the failure is no verdict on Fleet's current commit (`Failed.during` in core/app/health.ts). */
+  /**
+   * Set if the bundle is failing, but the failure is not a verdict on Fleet's current commit (`Failed.during` in
+   * core/app/health.ts).
+   */
   readonly failed?: { readonly verdict: FailureVerdict; readonly error: string } | undefined;
   /** Set for the bundle of a parent folder if every landing that changed it has also changed one of its children. */
   readonly followsChild?: true | undefined;
@@ -79,7 +85,7 @@ export interface BundleReport extends DesiredContent {
   readonly clusters: readonly HistoryCluster[] | undefined;
 }
 
-/** What has become of the lines of a landing that ran. */
+/** What later happened to the lines of a landing that was deployed. */
 export interface LandingEdit {
   /** Identifies the landing. See `idOf` in core/pull-requests/ledger.ts. */
   readonly id: string;

@@ -9,10 +9,10 @@ import { formatErrorBlock } from "../errors/error-text.ts";
 import { formatNameList } from "../sentences/names.ts";
 import type { HistoryCluster } from "./placement.ts";
 
-/** Enough for two error messages of Fleet, each of the greatest length that Signalman keeps. */
+/** Enough for two of Fleet's error messages at the maximum length that Signalman keeps. */
 const errorMax = 2 * limits.conditionMessageMax + 400;
 
-/** What the ledger has for a history, beside the message's pull requests. A push is a pull request with the number 0. */
+/** The ledger's data for a history, in addition to the message's pull requests. A push is a pull request with the number 0. */
 export interface HistoryLandings {
   readonly pushes?: readonly (PullRequest & Pick<Entry, "impact" | "state">)[] | undefined;
   /** The newest landing that changed the target. Absent if it is not known, or the commit changed nothing. */
@@ -21,29 +21,29 @@ export interface HistoryLandings {
   readonly mergedMs?: Readonly<Record<string, number>> | undefined;
   /** See `PastRollout.isCommitIdle`. */
   readonly isCommitIdle?: true | undefined;
-  /** The landings that a failed Job keeps from the clusters, oldest first. Never stored. */
+  /** The landings that Fleet has not applied because its Job failed, oldest first. Never stored. */
   readonly unapplied?: readonly PullRequest[] | undefined;
 }
 
-/** What a message has only for the destination `history`. */
+/** The fields that a message has only for the destination `history`. */
 export interface HistoryData extends HistoryLandings {
-  /** Whether the commit itself changed the target. Absent while Fleet has not shown that. */
+  /** Whether the commit itself changed the target. Absent until Fleet's objects show that. */
   readonly change?: "some" | "none" | undefined;
   /** The title and author of the commit that Fleet has now. After a rollback, that is not the message's commit. */
   readonly title: string;
   readonly author: string;
   /** Fleet's messages about the failure. The rest of the message has only their causes. */
   readonly error: string;
-  /** With a success: when the commit was first judged deployed. The message may have waited for the git host since. */
+  /** With a success: when the commit was first evaluated as deployed. The message may have waited for the git host since then. */
   readonly readyMs?: number | undefined;
-  /** Set if the git host could not name the pull requests. */
+  /** Set if the git host could not list the pull requests. */
   readonly mayLackPullRequests?: true | undefined;
   /** The commit at which the ledger began, if it began late. Only the rollouts after that commit have all their pull requests. */
   readonly listedAfter?: string | undefined;
   /** Absent until Fleet's objects show all of the commit. */
   readonly versions?: readonly Version[] | undefined;
   readonly gate?: GateTime | undefined;
-  /** The target's clusters. They are not stored with a waiting message, because they would fill its Delivery. */
+  /** The target's clusters. They are not stored with a queued message, because they would fill its Delivery. */
   readonly clusters?: readonly HistoryCluster[] | undefined;
   /** Set by the history itself, if the commit has other files than at its last outcome. */
   readonly isOtherContent?: true;
@@ -56,7 +56,7 @@ export interface HistoryData extends HistoryLandings {
   readonly paths?: readonly string[] | undefined;
 }
 
-/** Drops the fields that are not stored with a waiting message. */
+/** Drops the fields that are not stored with a queued message. */
 export function pickStoredHistoryData(forHistory: HistoryData): HistoryData {
   const {
     clusters: _clusters,
@@ -71,7 +71,7 @@ export function pickStoredHistoryData(forHistory: HistoryData): HistoryData {
 
 export interface GateTime {
   readonly commit: string;
-  /** The gate is open only in the state "passed". It is not enough that `opensAtMs` lies in the past. */
+  /** The gate is open only in the state "passed". It is not enough that `opensAtMs` is in the past. */
   readonly state: "pending" | "passed" | "failed";
   readonly healthyForMs: number;
   /** This and `opensAtMs` are absent while the soak time is not running, and after the gate has passed. */
@@ -79,7 +79,7 @@ export interface GateTime {
   readonly opensAtMs?: number | undefined;
 }
 
-/** A text to compare two reports by. When it changes, the history gets another message, although the event is the same. */
+/** A text for comparing two reports. When it changes, the history gets another message, even if the event is the same. */
 export function fingerprintHistoryData({
   change,
   gate,

@@ -5,14 +5,14 @@ import type { Rule } from "../../notification/rule.ts";
 interface BoardPage {
   /** `namespace/name`. */
   readonly gitRepo: string;
-  /** The Bundle of one app. Without it, the place is the whole GitRepo. */
+  /** The Bundle of one app. If absent, the page is that of the whole GitRepo. */
   readonly bundle?: string | undefined;
   readonly target?: string;
-  /** Without it, the place is the app's present state and its timeline. */
+  /** If absent, the page shows the app's current state and its timeline. */
   readonly commit?: string;
 }
 
-/** The address of a place on the board, or without `page` of the board itself. "" if the board does not show the GitRepo. */
+/** The URL of a page on the board or, without `page`, of the board itself. "" if the board does not show the GitRepo. */
 export function buildBoardLink({ boardUrl }: { readonly boardUrl?: string | undefined }, page?: BoardPage): string {
   if (boardUrl === undefined) return "";
   const url = new URL(boardUrl);
@@ -23,8 +23,8 @@ export function buildBoardLink({ boardUrl }: { readonly boardUrl?: string | unde
 }
 
 /**
- * The page of a message's app, or of its GitRepo if the message is not about exactly one app. The chart's alerts have the same
- * address (deploy/chart/templates/app-alerts.yaml).
+ * The page of a message's app, or of its GitRepo if the message is not about exactly one app. The chart's alerts use the same URL
+ * (deploy/chart/templates/app-alerts.yaml).
  */
 export function buildAppLink(message: Message): string {
   const { gitRepo, appUpdate, bundle, rollout, joined } = message;
@@ -35,7 +35,7 @@ export function buildAppLink(message: Message): string {
   return buildBoardLink(message, { gitRepo: `${gitRepo.namespace}/${gitRepo.name}`, bundle: only });
 }
 
-/** Gives a message the board's address, for the moment in which it is sent. */
+/** Adds the board's URL to a message. Called at send time. */
 export function setBoardUrl({ boardUrl }: Pick<Rule, "boardUrl">, message: Message): Message {
   return boardUrl === undefined ? message : { ...message, boardUrl };
 }

@@ -74,7 +74,7 @@ test("a tenant's account does not choose the links of a final destination", () =
   ]);
 });
 
-test("a rollback links to what it takes back, from its beginning to its end", () => {
+test("a rollback links to the changes that it removes, from its start to its end", () => {
   const beginning = createSampleMessage("GitRepoDeploying", { commit: older, lastDeployedCommit: newer, rolledBackFrom: newer });
   for (const message of [beginning, createSampleMessage("GitRepoRolledBack")])
     expect(buildCommitUrls(message).compareUrl).toBe(`https://github.com/acme/shop/compare/${older}...${newer}`);

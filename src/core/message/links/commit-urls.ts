@@ -5,7 +5,7 @@ import type { Rule } from "../../notification/rule.ts";
 import type { Message } from "../message.ts";
 import { listAffectedPullRequests } from "../pull-request-view.ts";
 
-/** Copies the address of the git host's web pages from the rule into the message, so that a retry has the same links. */
+/** Copies the URL of the git host's web pages from the rule into the message, so that a retry has the same links. */
 export function setHostPages(rule: Rule | null, message: Message): Message {
   return rule?.pages === undefined ? message : { ...message, pages: rule.pages };
 }
@@ -16,7 +16,7 @@ export function buildCommitUrls(message: Message): { readonly commitUrl: string;
   const repository = getHelmOpName(gitRepo.name) === null ? parseRepository(gitRepo.repo) : null;
   const pages = repository && (message.pages ?? findPublicPages(repository));
   if (!repository || !pages) return { commitUrl: "", compareUrl: "" };
-  // The hosts show nothing between a commit and an older one, so a rollback links to what it takes away.
+  // Git hosts show an empty diff from a commit to an older one, so a rollback links to the changes that it removes.
   const range = rolledBackFrom === "" ? [rolledBackTo || lastDeployedCommit, commit] : [commit, rolledBackFrom];
   return {
     commitUrl: formatCommitPageUrl([commit], { repository, pages }),

@@ -8,7 +8,7 @@ import { truncate, countCodePoints } from "../../text/truncate.ts";
 import { toOneLine } from "../../text/one-line.ts";
 import { truncateVersion, shortenShaInVersion } from "../../text/short-version.ts";
 
-// The words for apps and stages that the first lines of a comment and of a chat message share. All are plain text.
+// Formats apps and stages for the first line of a comment or a chat message. All results are plain text.
 
 interface AppSource {
   /** The GitRepo's name, without its namespace. */
@@ -26,11 +26,13 @@ export interface AppsInStage {
   readonly moreRemoved?: number | undefined;
   /** The stage or target that all the apps share; "" if none is known. */
   readonly stage: string;
-  /** Where all the apps are, if `stage` does not say that: the stages of their clusters, or the clusters that were changed. */
+  /**
+   * The location of all the apps, if `stage` does not give it: the stages of their clusters, or the clusters that were changed.
+   */
   readonly on?: NamedLocation | undefined;
 }
 
-/** The apps of a first line, and the stage that it says once for all of them. */
+/** The apps of a first line, and the stage that it names once for all of them. */
 export function resolveAppsInStage(source: AppSource): AppsInStage {
   return { ...extractSharedStage(source), moreRemoved: source.apps?.moreRemoved };
 }
@@ -45,7 +47,7 @@ function extractSharedStage(source: AppSource): AppsInStage {
   return { apps: apps.map((it) => ({ ...it, stage: undefined })), more, stage: formatStage(target, stage) };
 }
 
-/** Keeps `on` if it is true of every app. Otherwise each app gets its own places as its `stage`. */
+/** Keeps `on` if it applies to every app. Otherwise each app gets its own locations as its `stage`. */
 export function applyOwnLocations({ listed, on }: Pick<NamedApps, "listed" | "on">): Pick<NamedApps, "listed" | "on"> {
   if (on === undefined || listed.every((it) => (it.on ?? it.stage) === undefined)) return { listed, on };
   return { listed: listed.map((it) => ({ ...it, stage: it.stage ?? joinWithAnd(listLocationNames(it.on ?? on)) })) };
@@ -58,7 +60,7 @@ export function listLocationNames({ stages, count, clusters, partly = [] }: Name
   return [...named, stages.length === 0 ? formatClusterCount(count) : `${count} other clusters`];
 }
 
-/** With longer names, a status would have no room for a second stage. */
+/** With longer names, a status would have no space for a second stage. */
 const clusterNamesMax = 40;
 
 /** `prod (berlin, oslo)`, or `prod (5 of 12 clusters)`. */
@@ -119,7 +121,7 @@ export function stripPreviousVersion({ before: _before, byStage, ...app }: Named
 /** Long enough for `0.4.1-rc.121…`. */
 const shortVersionMax = 15;
 
-/** The app with only the start of its new version, for a line that has no room for more. */
+/** The app with only the start of its new version, for a line that has no space for more. */
 export function shortenAppVersion(original: NamedApp): NamedApp {
   const app = stripPreviousVersion(original);
   return app.version === undefined ? app : { ...app, version: truncateVersion(app.version.split("@")[0] ?? "", shortVersionMax) };

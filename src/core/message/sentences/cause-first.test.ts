@@ -24,7 +24,7 @@ test.each<[string, Sentence, string[]]>([
   expect(formatCauseFirst(sentence, 300, said)).toBe(text);
 });
 
-test("a long cause is cut, and keeps its clusters", () => {
+test("a long cause is truncated, and keeps its clusters", () => {
   const text = formatCauseFirst({ ...ofTwo, cause: { text: "word ".repeat(100) } }, 100);
   expect(text.length).toBeLessThanOrEqual(100);
   expect(text).toMatch(/….* \(2 of 40 clusters: prod1, prod7\)$/);

@@ -10,8 +10,8 @@ import { uncapitalize } from "../../text/letter-case.ts";
 const locationsMax = 160;
 
 /**
- * Writes a sentence for the place below a line that has named the app: `exit code 1 (2 of 40 clusters: c1, c7)`. The cause comes
- * first, because that is what the reader does not know yet. `mentionedClusters` are those that the line above has named.
+ * Formats a sentence to appear below a line that names the app: `exit code 1 (2 of 40 clusters: c1, c7)`. The cause comes first,
+ * because it is the new information. `mentionedClusters` are those that the line above names.
  */
 export function formatCauseFirst(original: Sentence, max: number, mentionedClusters: readonly string[] = []): string {
   return buildCauseLine(original, max, mentionedClusters).cause;
@@ -19,13 +19,13 @@ export function formatCauseFirst(original: Sentence, max: number, mentionedClust
 
 /** The fields with which a line of `formatCauseFirst` ends. */
 export interface CauseFields {
-  /** The words of Fleet or of the Pods, which other apps and stages may have too. */
+  /** The text from Fleet or from the Pods, which other apps and stages may have too. */
   readonly error: string;
-  /** The clusters, which follow in brackets; "" if the line names none. */
+  /** The clusters, which follow in parentheses; "" if the line names none. */
   readonly places: string;
 }
 
-/** The line of `formatCauseFirst`, and its fields for a reader who compares causes. */
+/** The line of `formatCauseFirst`, and its fields for callers that compare causes. */
 export function buildCauseLine(
   original: Sentence,
   max: number,
@@ -33,7 +33,7 @@ export function buildCauseLine(
 ): { readonly cause: string; readonly causeFields: CauseFields } {
   const { text, places } = formatCauseParts(toPlainSentence(original), max, mentionedClusters);
   const own = original.cause === undefined ? "" : formatCause({ text: original.cause.text, restarts: original.cause.restarts });
-  // A line that was cut has lost a part of those words.
+  // A truncated line has lost part of that text.
   const error = own !== "" && text.endsWith(own) ? own : text;
   return { cause: text + formatParenthesized(places), causeFields: { error, places } };
 }

@@ -21,7 +21,7 @@ test.each([
   expect(formatCause(applyAppNamesToCause(parseCause(cause), { listed: [cart!] }, otherNameOf))).toBe(text);
 });
 
-test("among several apps, a cause says whose it is", () => {
+test("among several apps, a cause names its app", () => {
   const cause = "house-apps-cart: new Pods are not ready";
   const texts = [{ listed: [cart!, pay!] }, { listed: [cart!], more: 4 }].map((it) =>
     formatCause(applyAppNamesToCause(parseCause(cause), it)),

@@ -16,10 +16,10 @@ export function parseBundleCause({ bundle, message }: { readonly bundle: string;
   return bundle === "" || isNamed ? cause : { ...cause, bundle: truncate(toOneLine(bundle), limits.nameInTextMax) };
 }
 
-/** The apps that a text has named before it gives a cause. */
+/** The apps that a text names before it gives a cause. */
 export type MentionedApps = Pick<NamedApps, "listed" | "more"> | undefined;
 
-/** Returns a function that gives the name of a Bundle's app. `getOtherName` names the apps that `mentioned` lacks. */
+/** Returns a function that gives the name of a Bundle's app. `getOtherName` names the apps that are not in `mentioned`. */
 export function createAppNameLookup(
   mentioned: MentionedApps,
   getOtherName?: (bundle: string) => string | undefined,
@@ -27,7 +27,7 @@ export function createAppNameLookup(
   return (bundle) => mentioned?.listed.find((it) => it.bundle === bundle)?.name ?? getOtherName?.(bundle) ?? bundle;
 }
 
-/** The cause with the names of apps in place of those of Bundles. If `mentioned` is only one app, its name is not repeated. */
+/** Replaces the Bundle names in the cause with app names. If only one app is mentioned, its name is not repeated. */
 export function applyAppNamesToCause(
   cause: Cause,
   mentioned: MentionedApps,
@@ -47,7 +47,7 @@ export function applyAppNamesToCause(
   };
 }
 
-/** The cause as people read it: `on c7, cart: not ready since 12:03 UTC: Deployment shop/web: new Pods are not ready`. */
+/** The cause as display text: `on c7, cart: not ready since 12:03 UTC: Deployment shop/web: new Pods are not ready`. */
 export function formatCause(cause: Cause): string {
   const { text, bundle, app = bundle, cluster, overdue, awaited, uninstalled, notReady, workload, restarts, seenOn } = cause;
   if (overdue !== undefined) return formatOverdue(overdue, cause);
@@ -81,7 +81,10 @@ export function stripSeenOn(cause: Cause): Cause {
   return { ...cause, seenOn: undefined };
 }
 
-/** The cause below a line that says that the app crashes. Only the name of another workload still needs that verb. */
+/**
+ * The cause to show below a line that already reports the crash. The verb "crashes" stays only after the name of another
+ * workload.
+ */
 export function stripCrashVerb(cause: Cause): Cause {
   return cause.workload?.name === "" ? { ...cause, workload: undefined } : cause;
 }

@@ -12,7 +12,7 @@ import { formatClusterCount } from "./app-text.ts";
 import { verdictTexts } from "./verdict-labels.ts";
 import { capitalize, uncapitalize } from "../../text/letter-case.ts";
 
-/** How a sentence names things. By default it speaks of a GitRepo's commits, and names Bundles. */
+/** The terms and names that a sentence uses. By default it refers to a GitRepo's commits, and uses Bundle names. */
 export interface SentenceNaming {
   readonly terms?: SourceTerms;
   readonly apps?: MentionedApps;
@@ -77,7 +77,7 @@ export function buildDegradedSentence(rollout: MessageRollout, naming: SentenceN
   return rollout.failure.kind === "bundle" ? { ...sentence, prefix: "Fleet cannot update a bundle" } : sentence;
 }
 
-/** What to do about a failed Job whose cause may pass or is hidden; "" for any other error. `message` is Fleet's. */
+/** What to do about a failed Job whose cause may be transient or is hidden; "" for any other error. `message` is Fleet's. */
 export function getRetryAdvice(message: string): string {
   if (isErrorOnlyInJobLog(message))
     return "See the log of the GitRepo's Job for the cause. It may be an unquoted template in a fleet.yaml.";

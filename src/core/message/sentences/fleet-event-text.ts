@@ -7,11 +7,11 @@ import type { Message } from "../message.ts";
 import { joinWithAnd, shortenName } from "./app-text.ts";
 import { formatTimeAndDay, shortenSha } from "./names.ts";
 
-/** What people read of a cluster or a repository. */
+/** The display text of a cluster or repository event. */
 export interface FleetEventText {
   readonly icon: string;
   readonly statement: string;
-  /** Why, or what to look at. */
+  /** The reason, or what to check. */
   readonly cause?: string;
   /** The apps of the clusters, or the GitRepos of the repository. `count` includes those that are not listed. */
   readonly affected?: { readonly names: readonly string[]; readonly count: number };
@@ -75,7 +75,7 @@ function getAffectedGitRepos({ gitRepo, joined }: Message): NonNullable<FleetEve
   return { names, count: names.length };
 }
 
-/** The address itself may have credentials in it. */
+/** Does not show the URL, which may contain credentials. */
 function formatRepository({ gitRepo }: Message): string {
   const repository = parseRepository(gitRepo.repo);
   return shortenName(repository === null ? `the repository of ${gitRepo.name}` : `${repository.owner}/${repository.name}`);

@@ -28,7 +28,7 @@ import { formatCauseFirst } from "./cause-first.ts";
 import { formatStatement } from "./statement.ts";
 import { stripCrashVerb } from "./cause-text.ts";
 
-/** What a first line says of its apps. */
+/** The verdict that a first line gives for its apps. */
 export interface AppVerdict extends ShownVerdict {
   /** The number of clusters that the verdict applies to. */
   readonly count: number;
@@ -88,10 +88,10 @@ function getEventVerdict(message: Message): AppVerdict | undefined {
   }
 }
 
-/** The words that say that a failure has ended; "" if the message ends none. */
+/** The suffix that reports a resolved failure; "" if the message resolves none. */
 function formatResolvedSuffix({ endsFailure, appUpdate }: Message): string {
   if (endsFailure !== true) return "";
-  // An app that is only no longer reported may still fail.
+  // An app that is merely no longer reported may still be failing.
   return appUpdate?.removal === "unreported" ? "; its alert is resolved" : "; the failure is resolved";
 }
 
@@ -119,10 +119,10 @@ function getRecoveryVerdict(message: Message): AppVerdict {
 }
 
 function classifyRecovery({ appUpdate }: Message): Omit<AppVerdict, "count"> & { readonly count?: 0 } {
-  // The end of a failure of the whole GitRepo says nothing about the health of any app.
+  // The recovery of the whole GitRepo implies nothing about the health of any app.
   if (appUpdate?.listed[0]?.bundle === wholeGitRepo)
     return { kind: "unblocked", prefix: `${verdictTexts.unblocked.label} of `, count: 0 };
-  // The edit may have scaled the app to 0, so the text does not say that it runs.
+  // The edit may have scaled the app to 0, so the text does not claim that it is running.
   if (appUpdate?.isStillEdited === true) return { kind: "recoveredButEdited", rest: ", but still differs from git" };
   if (appUpdate?.isReduced === true) return { kind: "restored" };
   if (appUpdate?.restores === "version") return { kind: "backOnVersion" };
@@ -143,7 +143,9 @@ function getClusterCounts({ apps, rollout }: Message): NonNullable<NamedApps["co
   return apps?.counts ?? rollout.clusters;
 }
 
-/** True for trouble that began after a successful rollout. The text then names only the running version, and not `1.0 → 1.1`. */
+/**
+ * True for a problem that began after a successful rollout. The text then names only the running version, and not `1.0 → 1.1`.
+ */
 function isProblemAfterSuccess({ event, rollout, appUpdate }: Message): boolean {
   return event === "GitRepoDegraded" || rollout.failure?.isDrift === true || appUpdate?.isLater === true;
 }
@@ -196,13 +198,13 @@ function narrowToShownBundle({ rollout, apps }: Message): MessageRollout {
   return { ...rollout, failure: { ...failure, clusters }, clusters: { ...rollout.clusters, failed, total } };
 }
 
-/** This leaves room for an installation's name in an issue's title, and for the start of the cause in a summary. */
+/** This leaves space for an installation's name in an issue's title, and for the start of the cause in a summary. */
 const statementMax = 200;
 const shortNameMax = 30;
 
 /**
- * `shop 2.4.0 → 2.4.1 is deployed to prod`. A long statement loses its former versions, then the ends of the new ones, then the
- * new ones, and at last the ends of the apps' names. It is not cut at its end, because that says what has happened, and where.
+ * `shop 2.4.0 → 2.4.1 is deployed to prod`. To fit, it drops the previous versions, then shortens the new ones, then drops them,
+ * and finally shortens the apps' names. The end is never truncated, because it states what happened and where.
  */
 export function formatMessageStatement(message: Message, verdict: AppVerdict & AppsInStage): string {
   const sharedCauseText = formatSharedCause(message, verdict);
@@ -230,7 +232,7 @@ function formatSharedCause({ joined, appUpdate, rollout, stages = [] }: Message,
   return `${clusters}: ${appUpdate.count} apps ${verdictTexts[kind].verb?.many}${where}`;
 }
 
-/** Where the statement of a message without stages is true. */
+/** The clusters that the statement of a message without stages applies to. */
 export function getMessageLocation(message: Message): NamedLocation {
   const verdict = getMessageVerdict(message);
   const { total } = getClusterCounts(message);
@@ -242,7 +244,7 @@ export function getMessageLocation(message: Message): NamedLocation {
 /** The line below the statement: why the apps fail or wait, without the clusters and the count that the statement has. */
 export function formatCauseLine(message: Message, verdict: AppVerdict & AppsInStage): string {
   if (verdict.cause === undefined) return "";
-  // Without a stage or places of their own, the statement counts the failed clusters itself.
+  // Without a stage or the apps' own locations, the statement counts the failed clusters itself.
   const isCounted = verdict.on === undefined && verdict.stage === "" && message.rollout.failure?.kind === "cluster";
   const sentence = isCounted ? { ...verdict.cause, plainPrefix: "" } : verdict.cause;
   if (message.joined?.isOutage === true)
@@ -252,7 +254,7 @@ export function formatCauseLine(message: Message, verdict: AppVerdict & AppsInSt
 
 function listLocations(message: Message, { kind, count, stage, on }: AppVerdict & AppsInStage): readonly string[] {
   if (on !== undefined) return listLocationNames(on);
-  // Nothing shows any more which clusters a removed app had, unless its GitRepo has only one.
+  // The clusters of a removed app are no longer known, unless its GitRepo has only one.
   const isRemoval = kind === "uninstalled" || kind === "unmanaged";
   if (isRemoval && stage === "") return [message.apps?.cluster ?? `the clusters of ${message.gitRepo.name}`];
   const hasOwnLocations = message.apps?.on !== undefined;
@@ -266,7 +268,7 @@ function formatFullStatement(message: Message, verdict: AppVerdict & AppsInStage
   const isRestoredVersion = (it: NamedApp) => message.event.endsWith("RolledBack") && it.before === undefined;
   const shown = apps.map((it) => {
     if (isRestoredVersion(it)) return stripAppVersion({ ...it, isRemoved: undefined });
-    // If a commit has ended the failure, the version that runs now is not what failed.
+    // If a commit resolved the failure, the version that runs now is not the one that failed.
     if (kind === "recovered" && message.appUpdate?.reverted !== undefined && it.before === undefined) return stripAppVersion(it);
     return isProblemAfterSuccess(message) ? stripPreviousVersion(it) : it;
   });
@@ -281,13 +283,13 @@ function formatFullStatement(message: Message, verdict: AppVerdict & AppsInStage
   });
 }
 
-/** The clusters by their names if they are few, and else by their number. */
+/** The names of the clusters if there are few, otherwise their number. */
 function describeClusters(message: Message, count: number): readonly string[] {
   const { apps, gitRepo } = message;
   const { total } = getClusterCounts(message);
   const names = listNamedClusters(apps, count, total);
   if (count === 0 || names.length > 0) return names;
-  // Several GitRepos may have this bundle, and without a stage only their names tell them apart.
+  // Several GitRepos may have this bundle, and without a stage only their names distinguish them.
   return [formatClusterCount(count, total) + (apps?.counts === undefined ? "" : ` (${gitRepo.name})`)];
 }
 

@@ -24,7 +24,7 @@ test.each<[SampleOverrides, string]>([
   ],
   [{ rollout: { failure: { ...failure, kind: "job" }, applied: false } }, `4f2a91c: Failing ${since}: no image`],
   [{ rollout: { failure }, blamed: [causeCommit] }, "bbbbbbb failed: 2/40 clusters failed: c1, c7: no image"],
-])("the event of a standing failure says whose it is, and since when (%#)", (changes, summary) => {
+])("the event of a pre-existing failure has its causing commit and its start time (%#)", (changes, summary) => {
   expect(buildEventData(createSampleMessage("GitRepoFailed", changes))).toMatchObject({
     summary: `fleet-default/shop: ${summary}`,
     rollout: { failure: { standingSinceTime: "2026-11-22T12:03:00.000Z", causeCommit } },

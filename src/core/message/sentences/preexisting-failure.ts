@@ -12,7 +12,7 @@ export interface PreexistingFailureInfo {
   /** Absent if only the failure of one bundle is known. */
   readonly sinceMs?: number | undefined;
   readonly beganLater?: true | undefined;
-  /** What became of the commit's own change. "open": that is not known yet. */
+  /** The state of the commit's own change. "open" means that it is not known yet. */
   readonly change: "none" | "open" | "heldBack" | "deployed";
 }
 
@@ -57,7 +57,7 @@ export function findBlamedCommit(message: Message): string | undefined {
   return findPreexistingFailure(message) === undefined ? commit : blamed.find((it) => it === rollout.failure?.causeCommit);
 }
 
-/** The sentence about a failure, changed so that it does not blame a commit for an older failure. */
+/** Rewords the sentence about a failure so that it does not blame a commit for a pre-existing failure. */
 export function removeBlame(message: Message, sentence: Sentence, terms?: SourceTerms): Sentence {
   const preexisting = findPreexistingFailure(message);
   if (preexisting === undefined) return sentence;
@@ -66,7 +66,7 @@ export function removeBlame(message: Message, sentence: Sentence, terms?: Source
   return { ...sentence, prefix, ...plain, cause: sentence.cause && stripCauseTime(sentence.cause) };
 }
 
-/** The message from the view of `commit`. A commit that is blamed for a standing failure sees an ordinary failure. */
+/** The message from the view of `commit`. For a commit that is blamed for a pre-existing failure, it is an ordinary failure. */
 export function viewAsCommit(commit: string, message: Message): Message {
   return message.blamed?.includes(commit) === true ? viewAsOwnFailure(message) : message;
 }
@@ -77,7 +77,7 @@ export function viewAsOwnFailure(message: Message): Message {
   return { ...message, rollout: { ...rollout, failure: adoptFailure(rollout.failure) } };
 }
 
-/** True if `commit` is blamed for the standing failure only because it came in with the commit that caused the failure. */
+/** True if `commit` is blamed for the pre-existing failure only because it arrived together with the commit that caused it. */
 export function isBeforeCause(commit: string, { rollout, blamed = [] }: Message): boolean {
   return blamed.includes(commit) && commit !== rollout.failure?.causeCommit;
 }

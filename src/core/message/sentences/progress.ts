@@ -89,7 +89,7 @@ export function formatReadyCount({ clusters }: Pick<MessageRollout, "clusters">)
   return `${clusters.ready}/${clusters.total} clusters ready`;
 }
 
-/** `; offline: c10`, the clusters that a success leaves out (`maxOffline`); "" if there are none. */
+/** `; offline: c10`, the clusters that a success excludes (`maxOffline`); "" if there are none. */
 export function formatOfflineSuffix({
   clusters: { offline, offlineNames },
 }: {
@@ -122,7 +122,7 @@ function describeClusterGroups(rollout: MessageRollout): Sentence {
   return { prefix, plainPrefix: isOne ? singleClusterPrefix : undefined, names: last.names, count: last.count };
 }
 
-/** Tells a reader without access to the clusters what a pending commit waits for; undefined if the counts say it all. */
+/** What a pending commit is waiting for, for readers without access to the clusters; undefined if the counts are enough. */
 function getReasonCause(reason: Reason): Cause | undefined {
   const { code, checkinMs } = reason;
   if (checkinMs !== undefined)
@@ -130,7 +130,7 @@ function getReasonCause(reason: Reason): Cause | undefined {
   return causeByReason[code]?.(reason);
 }
 
-/** The cause for each reason that says more than the counts of clusters do. */
+/** The cause for each reason that adds information to the cluster counts. */
 const causeByReason: Readonly<Partial<Record<ReasonCode, (reason: Reason) => Cause | undefined>>> = {
   NotAccepted: parseBundleCause,
   BundleError: parseBundleCause,

@@ -9,17 +9,17 @@ import type { EntryWait } from "../../pull-requests/entry-state.ts";
 /** The code points that a description reserves for an error. Names are dropped before the error gets less. */
 const errorInDescriptionMin = 80;
 
-/** A sentence of three parts: `opening: names: cause`. Names and cause are shortened before the opening. */
+/** A sentence of three parts: `prefix: names: cause`. The names and the cause are shortened before the prefix. */
 export interface Sentence {
   readonly prefix: string;
   /**
-   * Replaces `opening` below a line that has named the app and its place, where a count of one cluster, or of all, says nothing.
-   * It is "" if the names and the cause say all.
+   * Replaces the prefix below a line that already names the app and its location, where a count of one cluster, or of all, adds
+   * nothing. It is "" if the names and the cause are enough.
    */
   readonly plainPrefix?: string | undefined;
-  /** What `opening` says beyond `plainPrefix`, and must not be lost: since when an older failure lasts. */
+  /** Information that only the full prefix has, and that must not be lost: the start time of a pre-existing failure. */
   readonly remark?: string | undefined;
-  /** Set if the opening is itself the start of the cause, as for a Job that has failed. */
+  /** Set if the prefix is itself the start of the cause, as for a failed Job. */
   readonly isPrefixCause?: true;
   readonly names?: readonly string[];
   /** The total number, if `names` is incomplete. */
@@ -28,9 +28,9 @@ export interface Sentence {
 }
 
 /**
- * Writes a sentence of at most `max` code points. To fit, it first drops all names but one, then the middle of the cause, then
- * the last name. A name is shown only if the cause keeps `errorInDescriptionMin` code points. A Pod's cause is never cut for
- * the sake of a name, and says where it was seen only if there are other clusters.
+ * Formats a sentence of at most `max` code points. To fit, it first drops all names but one, then the middle of the cause, then
+ * the last name. A name is shown only if the cause keeps `errorInDescriptionMin` code points. A Pod's cause is never truncated to
+ * fit a name, and includes where it was seen only if there are other clusters.
  */
 export function formatSentence({ prefix, names = [], count = names.length, cause }: Sentence, max: number): string {
   const reason = cause === undefined ? "" : formatCause(count === 1 && cause.seenOn === names[0] ? stripSeenOn(cause) : cause);
@@ -51,12 +51,12 @@ export function formatSentence({ prefix, names = [], count = names.length, cause
   );
 }
 
-/** The sentence for a place below a line that has named the app and its place. */
+/** The sentence to show below a line that already names the app and its location. */
 export function toPlainSentence({ plainPrefix, ...sentence }: Sentence): Sentence {
   return plainPrefix === undefined ? sentence : { ...sentence, prefix: plainPrefix };
 }
 
-/** The sentence with the names of apps in its cause: see `applyAppNamesToCause`. */
+/** Replaces the Bundle names in the sentence's cause with app names. See `applyAppNamesToCause`. */
 export function applyAppNamesToSentence(sentence: Sentence, mentioned: MentionedApps): Sentence {
   return mentioned === undefined
     ? sentence

@@ -5,7 +5,7 @@ import { shortenShaInVersion } from "../../text/short-version.ts";
 import { capitalize } from "../../text/letter-case.ts";
 import type { NamedApp } from "../../verdict/bundles/named-apps.ts";
 
-/** What a first line says: of which apps, what, and where. */
+/** The content of a first line: the apps, their verdict, and their locations. */
 export interface Statement {
   /** Words before the apps, such as `The preview of `. With a prefix, the verb stays in the singular. */
   readonly prefix?: string;
@@ -28,14 +28,14 @@ export function formatStatement(statement: Statement): string {
   ].join(", and ");
 }
 
-/** The places are said once. */
+/** The locations are named only once; later clauses use "there". */
 function formatFurtherClause(clause: Statement, { places }: Statement): string {
   return clause.places === places && places.length > 0
     ? `${formatClause({ ...clause, places: [] })} there`
     : formatClause(clause);
 }
 
-/** Removed apps that all have the same place of their own are removed from that place, and not from all of the statement's. */
+/** If all removed apps have the same location of their own, the clause names that location instead of all the statement's. */
 function applyRemovalLocation(clause: Statement): Statement {
   const { kind, apps } = clause;
   const [stage, ...others] = new Set(apps.map((it) => it.stage));
@@ -44,7 +44,7 @@ function applyRemovalLocation(clause: Statement): Statement {
   return { ...clause, apps: apps.map((it) => ({ ...it, stage: undefined })), places: [stage], isOnClusters: false };
 }
 
-/** A success says of a removed app that it is removed. Any other verdict is about "the removal of" the app. */
+/** In a success, a removed app gets its own clause, "is removed". Any other verdict is about "the removal of" the app. */
 function splitIntoClauses(statement: Statement): readonly Statement[] {
   const { prefix = "", apps, more, moreRemoved = 0, kind } = statement;
   if (prefix !== "" || (kind !== "deployed" && kind !== "deployedEarlier")) return [statement];
@@ -89,8 +89,8 @@ function formatClause(statement: Statement): string {
 }
 
 /**
- * `cart 1.2 and pay 3.0`. A change that leaves the version alone is `A change to cart`, because "cart 1.1 failed" would name the
- * healthy release. Only the success of one app adds the version that runs: `A change to cart (version 1.1)`.
+ * `cart 1.2 and pay 3.0`. A change that keeps the version is `A change to cart`, because "cart 1.1 failed" would name the healthy
+ * release. Only the success of one app adds the running version: `A change to cart (version 1.1)`.
  */
 export function formatStatementSubject({ prefix = "", apps, more, kind }: Pick<Statement, "prefix" | "apps" | "more" | "kind">) {
   const isDescribedAsChange = (app: NamedApp) => app.keepsVersion === true && (changeKinds.has(kind) || prefix !== "");
@@ -102,6 +102,6 @@ export function formatStatementSubject({ prefix = "", apps, more, kind }: Pick<S
     return showsVersion ? { ...app, of: app.of ?? "version" } : stripAppVersion(app);
   });
   const listed = start + joinWithAnd(shown.map(formatAppWithVersion), more);
-  // An app's name keeps its small first letter.
+  // An app's name is not capitalized.
   return { text: apps[0]?.isRemoved === true ? capitalize(listed) : listed, isPlural: start === "" && apps.length + more > 1 };
 }

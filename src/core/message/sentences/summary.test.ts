@@ -39,7 +39,7 @@ test("every event in one line for a chat", () => {
   `);
 });
 
-test("the target has brackets, a commit without changes says so, a Job that failed says why", () => {
+test("shows the target in parentheses, a commit without changes, and the cause of a failed Job", () => {
   const job = { kind: "job" as const, message: "reading fleet.yaml: yaml: line 1: bad", clusters: [] };
   expect([
     formatMessageSummary(createSampleMessage("GitRepoReady", { target: "prod" })),
@@ -54,7 +54,7 @@ test("the target has brackets, a commit without changes says so, a Job that fail
   `);
 });
 
-test("whatever the names and errors hold, it is one line of at most 300 code points", () => {
+test("for any names and errors, it is one line of at most 300 code points", () => {
   const text = fc.string({ unit: "binary", maxLength: 500 });
   fc.assert(
     fc.property(fc.constantFrom(...eventTypes), text, text, (event, name, message) => {
@@ -72,7 +72,7 @@ test("whatever the names and errors hold, it is one line of at most 300 code poi
 test.each([
   [Date.UTC(2026, 10, 23, 11, 48), "on c1, last check-in at 11:48 UTC on 23 Nov"],
   [0, "on c1, its agent has never checked in"],
-])("a long wait for several clusters says whose check-in it names", (checkinMs, words) => {
+])("a long wait for several clusters names the cluster whose check-in it shows", (checkinMs, words) => {
   const waitingFor = [{ code: "WaitApplied", bundle: "shop-web", cluster: "c1", message: "", sinceMs: 0, checkinMs }] as const;
   expect(formatMessageSummary(createSampleMessage("GitRepoWaiting", { rollout: { waitingFor } }))).toContain(
     `2 offline: c7, c9: ${words}`,

@@ -18,8 +18,8 @@ import { describeFleetEvent } from "./fleet-event-text.ts";
 
 /**
  * One line of plain text for a chat: `fleet-default/shop: 4f2a91c deployed to 40/40 clusters`. A named target is added in
- * brackets. At most `limits.summaryMax` code points, before `formatJoinedNames`. The line must be clear without the earlier
- * messages.
+ * parentheses. At most `limits.summaryMax` code points, not counting `formatJoinedNames`. The line must be clear without the
+ * earlier messages.
  */
 export function formatMessageSummary(message: Message): string {
   const sentence = describeEvent(message);
@@ -37,7 +37,7 @@ export function formatMessageSummary(message: Message): string {
   return text + pending + formatJoinedNames(message);
 }
 
-/** So many names still fit into PagerDuty's summary of 1,024 characters. */
+/** This many names still fit into PagerDuty's summary of 1,024 characters. */
 const joinedNamesMax = 8;
 
 /** ` · cart, mail, pay, shop` after a line that only counts some of its apps. Only the pager's preset shows such a summary. */
@@ -49,7 +49,7 @@ function formatJoinedNames({ joined, appUpdate, apps, cluster, sharedUpdate }: M
   return ` · ${formatNameList(names, appUpdate?.count ?? 0, joinedNamesMax)}`;
 }
 
-/** The prefix for the texts of `signalman send`, so that no reader takes a test message for a real event. */
+/** The prefix for the texts of `signalman send`, so that nobody mistakes a test message for a real event. */
 export function getTestPrefix({ isTest }: Message): string {
   return isTest === true ? "Test: " : "";
 }
@@ -70,7 +70,7 @@ function describeEvent(message: Message): Sentence {
   return isAppEvent(event) ? describeAppEvent(message) : sentenceByEvent[event](message);
 }
 
-/** What the summary says after its subject, for each event that is not about apps. */
+/** The text after the summary's subject, for each event that is not about apps. */
 const sentenceByEvent: Readonly<Record<Exclude<EventType, AppEvent>, (message: Message) => Sentence>> = {
   GitRepoAdded: (it) => ({ prefix: `${getSourceKind(it.gitRepo.name)} added` }),
   GitRepoRemoved: (it) => ({ prefix: describeRemoved(it) }),

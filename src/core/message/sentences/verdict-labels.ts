@@ -1,8 +1,8 @@
-// The words of every verdict, for the comment, the status and the chat. Code decides on a verdict's kind, and takes the words from
-// here last. So any word in this table can be changed without changing anything else, apart from `currentWording`
-// (delivery/stream/shown-text.ts) and docs/reference/states.md.
+// The icon, label and verb of every verdict, for the comment, the status and the chat. Code decides on a verdict's kind, and
+// looks up its text here last. So any text in this table can be changed without changing anything else, apart from
+// `currentWording` (delivery/stream/shown-text.ts) and docs/reference/states.md.
 
-/** What a first line says of one subject and of several, and the word before the places. */
+/** The singular and plural verb of a first line, and the preposition before the locations. */
 export interface VerdictVerb {
   readonly one: string;
   readonly many: string;
@@ -13,7 +13,7 @@ export interface VerdictText {
   readonly icon: string;
   /** In a comment's table, and at the start of a status. */
   readonly label: string;
-  /** Absent if no verb fits. A first line then has the label after its places. */
+  /** Absent if no verb fits. A first line then has the label after its locations. */
   readonly verb?: VerdictVerb;
 }
 
@@ -22,24 +22,24 @@ function defineText(icon: string, label: string, verb?: readonly [string, string
 }
 
 export const verdictTexts = {
-  // The change runs.
+  // The change is running.
   deployed: defineText("✅", "Deployed", ["is deployed", "are deployed", "to"]),
   deployedEarlier: defineText("✅", "Deployed", ["was deployed", "were deployed", "to"]),
   unchanged: defineText("➖", "No changes", ["has no changes", "have no changes", "in"]),
 
-  // It is on its way.
+  // The change is in progress.
   underWay: defineText("⏳", "Deploying", ["is deploying", "are deploying", "to"]),
   waiting: defineText("⏳", "Waiting", ["is waiting to deploy", "are waiting to deploy", "to"]),
   overtaken: defineText("⏳", "Fleet moved on to another commit"),
 
-  // Its Pods show a fault. The keys are those of `PodFailureKind`.
+  // Its Pods are failing. The keys are those of `PodFailureKind`.
   image: defineText("⚠️", "Image pull error", ["has an image pull error", "have image pull errors", "in"]),
   configuration: defineText("⚠️", "Cannot start", ["cannot start", "cannot start", "in"]),
   memory: defineText("⚠️", "Out of memory", ["is out of memory", "are out of memory", "in"]),
   crash: defineText("⚠️", "Crashing", ["is crashing", "are crashing", "in"]),
   scheduling: defineText("⚠️", "Cannot be scheduled", ["cannot be scheduled", "cannot be scheduled", "in"]),
 
-  // It ran well, and lacks some of its Pods.
+  // It was healthy, and some of its Pods are now unavailable.
   reduced: defineText("⚠️", "Pods unavailable", ["has unavailable Pods", "have unavailable Pods", "in"]),
 
   // It has failed.
@@ -57,7 +57,7 @@ export const verdictTexts = {
   heldBackByFailure: defineText("⚠️", "Held back"),
   deployedBesideFailure: defineText("⚠️", "Change deployed"),
 
-  // A failure has ended.
+  // A failure is resolved.
   recovered: defineText("✅", "Recovered", ["has recovered", "have recovered", "in"]),
   backOnVersion: defineText("✅", "Recovered", ["is back on its previous version", "are back on their previous versions", "in"]),
   recoveredButEdited: defineText("⚠️", "Recovered", ["has recovered", "have recovered", "in"]),
@@ -65,7 +65,7 @@ export const verdictTexts = {
   restored: defineText("✅", "Recovered", ["has all Pods available again", "have all Pods available again", "in"]),
   unblocked: defineText("▶️", "Deployments", ["are no longer blocked", "are no longer blocked", "in"]),
 
-  // The change is no longer there.
+  // The change is no longer deployed.
   reverted: defineText("↩️", "Reverted", ["was reverted", "were reverted", "in"]),
   replaced: defineText("↪️", "Superseded", ["was superseded", "were superseded", "in"]),
   unconfirmed: defineText("⚠️", "Not confirmed", ["is not confirmed", "are not confirmed", "in"]),
@@ -73,7 +73,7 @@ export const verdictTexts = {
   rewritten: defineText("⚠️", "No longer deployed"),
   switched: defineText("⚠️", "No longer deployed"),
 
-  // The app is no longer there.
+  // The app is no longer deployed.
   removed: defineText("🗑️", "Removed", ["was removed", "were removed", "from"]),
   removedByChange: defineText("✅", "Removed", ["is removed", "are removed", "from"]),
   removedInPart: defineText("⚠️", "Removed", ["was removed", "were removed", "from"]),
@@ -87,7 +87,7 @@ export const verdictTexts = {
 
 export type VerdictKind = keyof typeof verdictTexts;
 
-/** What became of a change or of an app. `rest` is what its label or its statement goes on with, such as ` by #2`. */
+/** The outcome of a change or an app. `rest` is the text that follows its label or statement, such as ` by #2`. */
 export interface ShownVerdict {
   readonly kind: VerdictKind;
   readonly rest?: string;

@@ -7,7 +7,7 @@ import { formatMoreNotShown } from "../sentences/names.ts";
 import { formatMessageSummary } from "../sentences/summary.ts";
 import { formatWorkloadLink } from "../links/workload-link.ts";
 
-/** GitHub takes 65,535 characters in the page of a check run (github-facts §1.2). */
+/** GitHub accepts 65,535 characters in the page of a check run (github-facts §1.2). */
 const checkRunPageMax = 65_000;
 
 /**

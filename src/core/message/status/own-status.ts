@@ -30,9 +30,9 @@ import { capitalize, uncapitalize } from "../../text/letter-case.ts";
 import { type VerdictKind, verdictTexts } from "../sentences/verdict-labels.ts";
 import { stripSeenOn } from "../sentences/cause-text.ts";
 import { formatStatement, formatStatementSubject } from "../sentences/statement.ts";
-// The texts of a status that is about the apps of one landing. They follow the landing's entry in the ledger, as a comment does.
+// The texts of a status that is about the apps of one landing. Like a comment, they are based on the landing's ledger entry.
 
-/** What an entry's status needs to know about the current rollout. */
+/** The data about the current rollout that an entry's status depends on. */
 export interface EntryStatusContext {
   /** The verdict on the entry's own bundles now. */
   readonly verdict: MessageRollout;
@@ -62,14 +62,14 @@ function buildDepartureStatus({ commit, rollback, ready, total }: EntryState): O
   return { ...toCommitState("failure", { prefix }), overwrites: "anything", isRolledBack: true };
 }
 
-/** The stages or the few clusters that all of the entry's apps have in common; "" if only a count can say where they are. */
+/** The stages or the few clusters that all of the entry's apps have in common; "" if the clusters can only be counted. */
 function formatLocations({ details: { apps } }: Entry): string {
   const { on } = (apps && applyOwnLocations(apps)) ?? {};
   const isCounted = on === undefined || on.stages.length + on.clusters.length === 0;
   return isCounted ? "" : truncate(joinWithAnd(listLocationNames(on)), locationsMax);
 }
 
-/** This leaves room in a description for an app's name. */
+/** This leaves space in a description for an app's name. */
 const locationsMax = 60;
 
 /** `cart 1.2.0 is deployed to dev and prod`, or `cart 1.2.0 deployed to 3/3 clusters`. */
@@ -97,7 +97,7 @@ function formatSuccessLocations(entry: Entry): string {
   return formatLocations(entry) || truncate(stage ?? cluster ?? "", locationsMax);
 }
 
-/** What the start of a success has to fit: the commit that runs, the text of its places, and its length. */
+/** The inputs for the start of a success text: the running commit, the text of its locations, and the maximum length. */
 interface FitOptions {
   readonly commit: string;
   readonly where: string;
@@ -116,7 +116,7 @@ function formatDeployed(entry: Entry, { commit, where, max }: FitOptions): strin
   return (text + formatSuffix(isPlural)).trimStart();
 }
 
-/** `wiki 2.2.0 is deployed to prod, and kiosk is removed there`. To fit, it loses its versions, and then all but two names. */
+/** `wiki 2.2.0 is deployed to prod, and kiosk is removed there`. To fit, it drops the versions, and then all but two names. */
 function formatDeployedWithRemoval(apps: NamedApps, { commit, where, max }: FitOptions): string {
   const [{ listed }, { more = 0, moreRemoved = 0 }] = [applyOwnLocations(apps), apps];
   const names = listed.map(stripAppVersion);
@@ -173,7 +173,7 @@ function buildProblemSentence(entry: Entry, { verdict }: EntryStatusContext): Se
   return { ...located, prefix: `${apps} ${verb}${located.prefix}${shared}` };
 }
 
-/** The sentence with its place as the opening: ` in prod`, or without stages ` on 2/40 clusters` or ` on oslo`. */
+/** Sets the sentence's prefix to the location: ` in prod`, or without stages ` on 2/40 clusters` or ` on oslo`. */
 function setFailureLocation(sentence: Sentence, entry: Entry, { failed, total }: MessageRollout["clusters"]): Sentence {
   const stages = entry.details.apps?.on?.stages.length ? formatLocations(entry) : "";
   if (stages !== "") return { ...sentence, prefix: ` in ${stages}` };

@@ -14,7 +14,7 @@ const pending = (rollout: RolloutChanges) => textOf(buildCommitStatus(createSamp
 const failed = (rollout: RolloutChanges) => textOf(buildCommitStatus(createSampleMessage("GitRepoFailed", { rollout })));
 const none = { ready: 0, updating: 0, offline: 0, paused: 0, failed: 0, offlineNames: [], updatingNames: [] };
 
-describe("pending says what the commit waits for", () => {
+describe("pending shows what the commit waits for", () => {
   test("Fleet has not applied it", () => {
     expect(pending({ applied: false, waitingFor: [waiting("JobUnfinished")] })).toMatchInlineSnapshot(
       `"pending: Waiting for Fleet to apply this commit"`,
@@ -36,7 +36,7 @@ describe("pending says what the commit waits for", () => {
       `"pending: 36/40 clusters ready, 4 updating"`,
     );
   });
-  test("all are ready, the settle time or the later poll is left", () => {
+  test("all are ready, and only the settle time or the next poll remains", () => {
     const clusters = { ...none, ready: 40 };
     expect(pending({ confirming: true, clusters, waitingFor: [waiting("Settling")] })).toMatchInlineSnapshot(
       `"pending: 40/40 clusters ready, verifying"`,
@@ -50,7 +50,7 @@ describe("pending says what the commit waits for", () => {
       pending({ applied: false, clusters: { ...none, ready: 40 }, waitingFor: [waiting("JobUnfinished")] }),
     ).toMatchInlineSnapshot(`"pending: Waiting for Fleet to apply this commit"`);
   });
-  test("nothing is left but paused clusters", () => {
+  test("only paused clusters remain", () => {
     const clusters = { ...none, ready: 28, paused: 12, pausedNames: ["c1", "c2", "c3"] };
     expect(pending({ clusters, waitingFor: [waiting("Paused")] })).toMatchInlineSnapshot(`"pending: Paused on 12 clusters"`);
     expect(pending({ clusters: { ...clusters, ready: 39, paused: 1 } })).toMatchInlineSnapshot(`"pending: Paused on 1 cluster"`);
@@ -60,7 +60,7 @@ describe("pending says what the commit waits for", () => {
       `"pending: No clusters match this GitRepo"`,
     );
   });
-  test("the GitRepo has moved to another shard, and no Job has brought its bundles along", () => {
+  test("the GitRepo has moved to another shard, and no Job has moved its bundles yet", () => {
     const waitingFor = [waiting("JobNotSeen"), waiting("BundlesElsewhere")];
     expect(pending({ applied: false, clusters: { ...none, total: 0 }, waitingFor })).toMatchInlineSnapshot(
       `"pending: Bundles remain in another shard until the next commit or forced sync"`,
@@ -88,19 +88,19 @@ describe("pending says what the commit waits for", () => {
 });
 
 describe("success", () => {
-  test("says on how many clusters", () => {
+  test("shows the number of clusters", () => {
     expect(textOf(buildCommitStatus(createSampleMessage("GitRepoReady")))).toMatchInlineSnapshot(
       `"success: Deployed to 40/40 clusters"`,
     );
   });
-  test("says if the commit changed nothing", () => {
+  test("shows that the commit changed nothing", () => {
     expect(textOf(buildCommitStatus(createSampleMessage("GitRepoReady", { rollout: { changed: false } })))).toMatchInlineSnapshot(
       `"success: No changes; 40/40 clusters ready"`,
     );
   });
 });
 
-describe("failure names what failed and the essence of why", () => {
+describe("failure names what failed and the cause", () => {
   test("clusters", () => {
     expect(failed({})).toMatchInlineSnapshot(
       `"failure: 2/40 clusters failed: c1, c7: shop-web: Deployment.apps "web": spec.selector: field is immutable"`,
@@ -121,7 +121,7 @@ describe("failure names what failed and the essence of why", () => {
       failed({ applied: false, failure: { kind: "deadline", message: "no Job was made", clusters: [] } }),
     ).toMatchInlineSnapshot(`"failure: Fleet did not apply this commit in time: no Job was made"`);
   });
-  test("a rollback, on the commit that went away", () => {
+  test("a rollback, on the commit that was rolled back", () => {
     expect(textOf(buildCommitStatus(createSampleMessage("GitRepoRolledBack")))).toMatchInlineSnapshot(
       `"failure: Rolled back to 1d0c3e2 on 40/40 clusters"`,
     );
@@ -170,7 +170,7 @@ test("each result of a replaced commit has its text", () => {
   `);
 });
 
-describe("whatever Fleet, names and errors hold", () => {
+describe("for any Fleet state, names and errors", () => {
   const hostile = fc.oneof(
     fc.string({ unit: "binary", maxLength: 300 }),
     fc.string({

@@ -57,7 +57,7 @@ export function buildCommitStatus(message: Message): CommitState {
     case "GitRepoRemoved":
       return toCommitState("error", { prefix: "GitRepo deleted before this commit was deployed" });
     default:
-      // The schema refuses the other events for every destination that shows a status.
+      // The schema rejects the other events for every destination that shows a status.
       throw new Error(`${message.event} has no commit status`);
   }
 }
@@ -114,7 +114,7 @@ export function buildResultStatus({ commit, result, hasFailed, by, reason }: Com
   }
 }
 
-/** The status of a replaced commit while the commit that replaced it fails. `hasFailed`: see `CommitResult.hasFailed`. */
+/** The status of a replaced commit while the commit that replaced it is failing. `hasFailed`: see `CommitResult.hasFailed`. */
 function buildFailedStatus({ commit, hasFailed }: { commit: string; hasFailed: boolean }, message: Message): CommitState {
   const currentSha = getCurrentShortSha(message);
   const hasOnlyDrifted = message.rollout.failure?.isDrift === true && !hasFailed;
@@ -127,12 +127,12 @@ function buildFailedStatus({ commit, hasFailed }: { commit: string; hasFailed: b
   });
 }
 
-/** The commit that Fleet has now. In a GitRepoRolledBack, `commit` is the commit that Fleet has left. */
+/** Fleet's current commit. In a GitRepoRolledBack, `commit` is the commit that was rolled back. */
 function getCurrentShortSha({ rolledBackTo, commit }: Message): string {
   return shortenSha(rolledBackTo || commit);
 }
 
-/** The status of a commit whose change was undone, or is not known to run. */
+/** The status of a commit whose change was undone, or is not known to be running. */
 export function buildLostChangeStatus(
   result: "reverted" | "replaced" | "unconfirmed",
   { by, reason }: { readonly by: string; readonly reason: UnconfirmedReason | undefined },
@@ -144,7 +144,7 @@ export function buildLostChangeStatus(
   return toCommitState("error", { prefix: `${unconfirmed.label}: ${explainUnconfirmed(reason)}` });
 }
 
-/** The status of a commit that Fleet has left after a force-push, or for another branch or pin. */
+/** The status of a commit that Fleet abandoned after a force-push, or for another branch or pin. */
 export function buildAbandonedStatus(result: "rewritten" | "switched", currentSha: string): CommitState {
   const why =
     result === "rewritten"

@@ -3,14 +3,13 @@ import { isTemplate } from "../../template/is-template.ts";
 import { TemplateError } from "../../template/template-problem.ts";
 import { renderField } from "../../template/render-field.ts";
 
-/** A URL after its template is rendered: servers accept some 8 KiB for a request's first line. */
+/** The maximum length of a rendered URL. Servers accept about 8 KiB for the request line. */
 export const renderedUrlMax = 8_000;
 
 /**
  * Renders a URL of a destination's configuration. Most fields allow a template only after the host. Inserted values are
  * percent-encoded, so they stay inside their path segment or query value. A segment "." or ".." would still change the path, and
- * is refused.
- * `context` is a function, because it is costly to build and most URLs have no template.
+ * is rejected. `context` is a function, because it is costly to build and most URLs have no template.
  * @throws TemplateError if the template is invalid, does not render, or leaves the configured host or path.
  */
 export function renderUrl(config: object, { source, context }: { source: string; context: () => TemplateContext }): string {

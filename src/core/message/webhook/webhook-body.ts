@@ -43,8 +43,8 @@ export function renderTemplateBody(config: WebhookConfig, { source, context }: {
 }
 
 /**
- * Adds a top-level field to a finished body, so that no template ever sees its value. The rest keeps its bytes: parsing and
- * writing it again would round large numbers. null if the body is no form or JSON object, or has that field already.
+ * Adds a top-level field to a rendered body, so that no template ever sees its value. The rest is unchanged, because parsing and
+ * serializing it again would round large numbers. null if the body is not a form or JSON object, or already has that field.
  */
 export function addBodyField(
   { contentType, body }: WebhookBody,

@@ -17,7 +17,7 @@ test("values may be templates; names are lowercase", () => {
   });
 });
 
-test("no value smuggles a line, whatever is in it", () => {
+test("no value can inject a header line", () => {
   fc.assert(
     fc.property(
       fc.oneof(fc.string({ unit: "binary" }), fc.constantFrom("a\r\nx-evil: 1", "\n\n", "\u0000", "\u2028")),
@@ -31,7 +31,7 @@ test("no value smuggles a line, whatever is in it", () => {
   );
 });
 
-test("a value is cut, and ends with an ellipsis that is percent-encoded too", () => {
+test("a value is truncated, and ends with an ellipsis that is percent-encoded too", () => {
   const { "x-a": value = "" } = headersOf({ "X-A": "{{target.name}}" }, "x".repeat(1_000));
   expect(value).toBe(`${"x".repeat(limits.headerValueMax - 1)}%E2%80%A6`);
 });

@@ -14,7 +14,7 @@ const outcomeEvents: ReadonlySet<EventType> = new Set(["GitRepoReady", "GitRepoF
 
 /**
  * The statuses that a message sets. The status of Fleet's current commit is last. `pending` are the commits that the receiver may
- * show as pending. A replaced commit gets its final status at once, because without git history a later outcome says nothing
+ * show as pending. A replaced commit gets its final status at once, because without git history a later outcome implies nothing
  * about that commit.
  */
 export function listWebhookStatuses(message: Message, pending: readonly string[] = []): readonly WebhookStatus[] {
@@ -28,7 +28,7 @@ export function listWebhookStatuses(message: Message, pending: readonly string[]
 
 function listOwnStatuses(message: Message): readonly WebhookStatus[] {
   const { event, rolledBackTo } = message;
-  // A webhook gets no updates of its progress, so counts would soon be wrong.
+  // A webhook gets no progress updates, so counts would soon be wrong.
   if (event === "GitRepoDeploying") return [{ message, status: { state: "pending", description: "Deploying" } }];
   if (event === "GitRepoWaiting" || outcomeEvents.has(event)) return [{ message, status: buildCommitStatus(message) }];
   if (event !== "GitRepoRolledBack") return [];

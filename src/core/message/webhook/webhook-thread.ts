@@ -7,9 +7,9 @@ import type { Message } from "../message.ts";
 /** The values of `webhook.remember`, by name. They come from a receiver, and are untrusted. */
 export type RememberedValues = Readonly<Record<string, string>>;
 
-/** What a webhook's first request made at its receiver, such as a chat message or an issue, and what later messages continue. */
+/** What a webhook's first request created at its receiver, such as a chat message or an issue. Later messages continue it. */
 export interface WebhookThread {
-  /** A hash of the configuration that `remembered` belongs to, so that the values are never sent to another address. */
+  /** A hash of the configuration that `remembered` belongs to, so that the values are never sent to another URL. */
   readonly place: string;
   readonly per: FollowUp["per"];
   /** The commit whose outcome the thread shows; "" if the next message continues the thread, whatever its commit. */
@@ -38,19 +38,19 @@ export function getThreadValues(
   return thread.commit === "" || thread.commit === getThreadCommit(message) ? thread.remembered : null;
 }
 
-/** Under `per: failure`, only a failure begins a thread. A recovery must not open an issue. */
+/** With `per: failure`, only a failure starts a thread. A recovery must not open an issue. */
 export function mayStartThread({ per }: FollowUp, message: Message): boolean {
   return per === "commit" || isFailureMessage(message);
 }
 
 /**
- * The thread after a message is delivered; null if the thread followed a failure that is over. A commit without an outcome passes
- * its thread on to the commit that replaces it, or the thread would say "deploying" for ever.
+ * The thread after a message is delivered; null if the thread tracked a failure that is now resolved. A commit without an outcome
+ * passes its thread on to the commit that replaces it, or the thread would show "deploying" forever.
  */
 export function advanceThread(config: FollowUpConfig, message: Message, remembered: RememberedValues): WebhookThread | null {
   const { per } = config.followUp;
   const isInProgress = isInProgressEvent(message.event);
-  // The failure of several apps goes on after some of them have recovered.
+  // A failure of several apps continues after some of them have recovered.
   const isResolved = message.appUpdate === undefined ? !isInProgress && !isFailureMessage(message) : message.endsFailure === true;
   if (per === "failure" && isResolved) return null;
   const commit = per === "failure" || isInProgress ? "" : getThreadCommit(message);

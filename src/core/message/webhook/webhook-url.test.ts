@@ -11,7 +11,7 @@ function urlOf(url: string, target = ""): string {
 }
 
 describe("a URL as a template", () => {
-  test("a URL without a template is what was written", () => {
+  test("a URL without a template is unchanged", () => {
     const url = "https://hooks.example.com:8080/a%20b/../c?x=[1]&y=~#z";
     expect(urlOf(url)).toBe(url);
   });
@@ -22,7 +22,7 @@ describe("a URL as a template", () => {
     );
   });
 
-  test("no value leaves its segment or its field, whatever is in it: host, path and query stay as they were written", () => {
+  test("no value can leave its segment or its field: host, path and query stay as configured", () => {
     fc.assert(
       fc.property(hostile, (value) => {
         const url = new URL(
@@ -43,7 +43,7 @@ describe("a URL as a template", () => {
     );
   });
 
-  test.each([".", "..", "%2e%2E"])("the segment %j is refused if it would change the path", (value) => {
+  test.each([".", "..", "%2e%2E"])("the segment %j is rejected if it would change the path", (value) => {
     const url = () => urlOf("https://x.example/a/{{target.name}}/b", value);
     if (value.startsWith("%")) expect(url()).toBe("https://x.example/a/%252e%252E/b");
     else expect(url).toThrow('The rendered URL cannot be used: a segment of the path is "." or ".."');

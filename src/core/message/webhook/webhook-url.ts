@@ -12,7 +12,7 @@ export function renderWebhookUrl(config: WebhookConfig, { message, stream }: { m
   return renderUrl(config, { source: config.url, context: () => buildTemplateContext(message, stream, config) });
 }
 
-/** Sets the parameters of `webhook.query`. The rest of the URL keeps its bytes, because it may hold a signature. */
+/** Sets the parameters of `webhook.query`. The rest of the URL is unchanged, because it may contain a signature. */
 export function setQueryParams(url: string, { query }: Pick<WebhookConfig, "query">): string {
   if (query === undefined) return url;
   const [, base = "", ownQuery = ""] = /^([^?#]*)\??([^#]*)/.exec(url) ?? [];

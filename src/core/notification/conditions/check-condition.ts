@@ -25,7 +25,7 @@ export type ConditionVariables = ReadonlyMap<string, ValueShape | null>;
 
 const eventVariables: ConditionVariables = eventShape.kind === "object" ? eventShape.fields : new Map();
 
-/** The names for `webhook.deliveredWhen`. The shape is unknown, because a receiver may answer anything. */
+/** The names for `webhook.deliveredWhen`. The shape is unknown, because a receiver may respond with anything. */
 export const answerVariables: ConditionVariables = new Map([["answer", null]]);
 
 /** The names for `followUp.lostWhen`. */
@@ -101,7 +101,7 @@ class Checker {
     this.problems.push({ code, ...getTextPosition(this.#source, offset), message });
   }
 
-  /** Checks an expression and returns its shape; null if the shape depends on the event or the expression was refused. */
+  /** Checks an expression and returns its shape; null if the shape depends on the event or the expression was rejected. */
   check(expression: Expression, scope: Scope): ValueShape | null {
     const { exprKind } = expression;
     switch (exprKind.case) {

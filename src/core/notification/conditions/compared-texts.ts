@@ -7,7 +7,7 @@ export type ComparedText = FieldComparison & TextPosition;
 
 const searchMethods = new Set(["startsWith", "endsWith", "contains"]);
 
-/** The texts in quotes that a valid expression compares with a field, or looks for in one. */
+/** The string literals that a valid expression compares with a field, or searches for in a field. */
 export function findComparisons(source: string): readonly ComparedText[] {
   const { expr, sourceInfo } = parseCondition(source);
   return findFieldReads(expr).flatMap((read) => {
@@ -21,8 +21,8 @@ export function findComparisons(source: string): readonly ComparedText[] {
 }
 
 /**
- * The texts that are compared with one field by `==`, `!=` or `in`. `path` is like `["target", "name"]`. Patterns are left out,
- * because they have a warning of their own.
+ * The string literals that are compared with one field by `==`, `!=` or `in`. `path` is like `["target", "name"]`. Patterns are
+ * omitted, because they have their own warning.
  */
 export function findComparedTexts(source: string, path: readonly [string, ...string[]]): readonly ComparedText[] {
   if (!source.includes(path[0])) return [];

@@ -10,7 +10,7 @@ const failed = buildFilterData(createSampleMessage("GitRepoFailed", { target: "p
 const ask = (source: string, event = failed) => compileCondition(source).evaluate(event);
 const oredTimes = (term: string, count: number) => Array.from({ length: count }, () => term).join(" || ");
 
-/** As many pull requests as a message has, with titles of a and b: the worst that patterns can be given. */
+/** The maximum number of pull requests in a message, with titles of a and b: the worst case for patterns. */
 const largest = buildFilterData(
   createSampleMessage("GitRepoFailed", {
     pullRequests: Array.from({ length: limits.pullRequestsMax }, (_, number) => ({
@@ -63,7 +63,7 @@ describe("when", () => {
       "yes",
     ],
     ['gitRepo.branch == "main" ? relation == "ahead" : false', "yes"],
-  ])("%s: %s; nothing is wrong with it", (source, expected) => {
+  ])("%s: %s; it has no problems", (source, expected) => {
     expect(checkCondition(source)).toEqual([]);
     expect(ask(source).kind).toBe(expected);
   });
@@ -72,7 +72,7 @@ describe("when", () => {
     ["cluster.name == 'c1'", "field not found: name"],
     ["pullRequests[7].number == 1", "index"],
     ["1 / (rollout.clusters.paused) == 1", "divide by zero"],
-  ])("%s cannot be evaluated for this event, and says why", (source, why) => {
+  ])("%s cannot be evaluated for this event, and the error explains why", (source, why) => {
     expect(checkCondition(source)).toEqual([]);
     const answer = ask(source);
     expect(answer.kind === "error" ? answer.error : "").toContain(why);
@@ -108,7 +108,7 @@ describe("when", () => {
     ["repetitions after each other", `summary.matches("${".{0,999}".repeat(100)}")`, "at most 500 are allowed"],
     ["repetitions inside of each other", 'summary.matches("((a{9}){9}){9}")', "total 1,091 steps"],
     ["several together", oredTimes('summary.matches("a{0,200}")', 3), "Use smaller repetition counts or fewer patterns"],
-  ])("patterns are judged before they are compiled: %s", (_, source, what) => {
+  ])("patterns are checked before they are compiled: %s", (_, source, what) => {
     expect(checkCondition(source)).toMatchObject([
       { code: "ConditionPattern", message: expect.stringContaining(what) as string },
     ]);
@@ -125,12 +125,12 @@ describe("when", () => {
     ]);
   });
 
-  test("a field of a value without fields: the error says what to write", () => {
+  test("a field of a value without fields: the error suggests a fix", () => {
     expect(checkCondition('commit.sha == ""')[0]?.message).toContain('"commit" is a string: use commit.');
     expect(checkCondition("pullRequests.length > 0")[0]?.message).toContain("or size(pullRequests).");
   });
 
-  test("a macro's variable is known only inside the macro, and its fields are checked", () => {
+  test("a macro's variable is in scope only inside the macro, and its fields are checked", () => {
     expect(checkCondition("pullRequests.exists(p, p.titel == '')")[0]?.message).toContain('Did you mean "p.title"');
     expect(checkCondition("pullRequests.exists(p, p.title == '') && p.title == ''")[0]?.message).toContain('Unknown field "p"');
   });

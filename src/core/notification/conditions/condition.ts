@@ -87,8 +87,8 @@ export function compileTree(tree: ParsedCel["expr"]): Omit<CompiledExpression, "
 }
 
 /**
- * The library makes `has(a.b)` false if `a` is not given. But a filter is often asked before the whole event is known, and its "no"
- * is final. So this writes `has(dyn(a).b)`, which is an error without `a`.
+ * The library makes `has(a.b)` false if `a` is not given. But a filter is often evaluated before the whole event is available,
+ * and a "no" is final. So this rewrites it to `has(dyn(a).b)`, which is an error without `a`.
  */
 function requireTestedNames(expression: ParsedCel["expr"], isTested = false): void {
   const { exprKind } = expression;

@@ -14,11 +14,11 @@ export interface FilteredDestination {
   readonly allowed: readonly EventType[];
   /** All events for which the filter was written. Other stages or levels may have more than `events`. */
   readonly intended: readonly EventType[];
-  /** The filter of a follow-up is there to refuse some events, and it is asked about the end of a failure too. */
+  /** The filter of a follow-up is meant to reject some events, and it is also evaluated for recoveries. */
   readonly isOfFollowUp?: true;
 }
 
-/** Finds a filter that asks only for other events than these. */
+/** Warns if the filter is false for all of these events. */
 export function checkEventTypes(when: string, events: readonly EventType[]): readonly FieldError[] {
   const condition = compileCondition(when);
   // In CEL, a missing field is an error only if the result needs it. So "no" holds for every event with these fields.
@@ -27,7 +27,9 @@ export function checkEventTypes(when: string, events: readonly EventType[]): rea
   return [{ code: "IdleFilter", message }];
 }
 
-/** Finds the first field that a filter reads in vain. One change of `events` often mends the others too. */
+/**
+ * Finds the first field that a filter reads but the events do not have. One change of `events` often fixes the other fields too.
+ */
 export function checkAbsentFields(when: string, filtered: FilteredDestination): readonly FieldError[] {
   const condition = compileCondition(when);
   const reads = findFieldReads(parseCondition(when).expr);
@@ -47,7 +49,7 @@ export function checkAbsentFields(when: string, filtered: FilteredDestination): 
   return [];
 }
 
-/** The events that a filter may let through. `known` has further fields of theirs. */
+/** The events that a filter may let through. `extraFields` has further fields of those events. */
 export function listPassingEvents(
   when: string | undefined,
   events: readonly EventType[],
@@ -63,19 +65,19 @@ export function listPassingEvents(
 interface FieldCheck extends FilteredDestination {
   readonly condition: CelCondition;
   readonly reads: readonly FieldRead[];
-  /** The events that the filter does not refuse by their type. */
+  /** The events that the filter does not reject by their type. */
   readonly wanted: readonly EventType[];
-  /** What the filter says if it knows only the type and the empty fields. */
+  /** The filter's result if it is given only the type and the empty fields. */
   readonly results: ReadonlyMap<EventType, ConditionResult["kind"]>;
   readonly guards: Guards;
   readonly fields: PartialFields;
   readonly name: string;
 }
 
-/** These end a failure that has passed the filter, and are sent even if the filter cannot be evaluated for them. */
+/** These resolve a failure that has passed the filter, and are sent even if the filter cannot be evaluated for them. */
 const recoveryEvents = new Set<EventType>(["AppRecovered", "BundleRemoved"]);
 
-/** The events on which the lack of the field has each effect, the worst first. */
+/** Maps each effect of the absent field to the affected events, the worst effect first. */
 function groupEventsByEffect(check: FieldCheck): Readonly<Record<string, readonly EventType[]>> {
   const { condition, reads, wanted, results, guards, fields, name, isOfFollowUp = false } = check;
   const isAbsentIn = (type: EventType) => !fields.events.includes(type);
@@ -86,7 +88,8 @@ function groupEventsByEffect(check: FieldCheck): Readonly<Record<string, readonl
   const rejected = withoutField.filter((type) => results.get(type) === "no");
   // Two empty fields may each decide alone, and so seem to guard each other.
   const isNeeded = (type: EventType) => needed(type).length > 0 || condition.evaluate(buildFixedFields(type, own)).kind === "no";
-  // Whoever tests for a field knows that some events lack it. That is a mistake only if no event is left, or none ever has it.
+  // An author who tests for a field expects some events not to have it. That is a mistake only if no event is left, or none ever
+  // has it.
   const isOverlooked = (type: EventType) => !own.some(isPresenceTest) && isNeeded(type);
   const isUseless = check.intended.every(isAbsentIn) || (wanted.every(isAbsentIn) && withoutField.some(isOverlooked));
   const filteredEvents = isOfFollowUp ? withoutField : withoutField.filter((type) => !recoveryEvents.has(type));
@@ -98,7 +101,7 @@ function groupEventsByEffect(check: FieldCheck): Readonly<Record<string, readonl
   };
 }
 
-/** The type of an event, with the empty value of each field that it lacks and that is read. */
+/** The type of an event, with an empty value for each field that is read but absent in that type. */
 function buildFixedFields(type: EventType, reads: readonly FieldRead[]): object {
   const fields: Record<string, unknown> = { type };
   for (const { names, isNull } of partialFields.filter((it) => !it.events.includes(type))) {
@@ -120,7 +123,7 @@ function buildEmptyValue(shape: ValueShape | null): unknown {
     : Object.fromEntries([...shape.fields].map(([name, it]) => [name, buildEmptyValue(it)]));
 }
 
-/** The events that tell the same of a GitRepo, an app and a bundle. */
+/** The corresponding events of a GitRepo, an app and a bundle. */
 const counterparts: readonly (readonly EventType[])[] = [
   ["GitRepoDeploying", "AppDeploying"],
   ["GitRepoWaiting", "AppWaiting"],

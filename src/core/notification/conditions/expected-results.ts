@@ -5,7 +5,7 @@ export interface ExpectedResult {
   readonly kinds: readonly ValueShape["kind"][];
   /** The end of the message "This is a list, …". */
   readonly remedy: string;
-  /** The end of the message "This is not CEL. Write …". */
+  /** The end of the message "Invalid CEL: …. Use …". */
   readonly example: string;
 }
 

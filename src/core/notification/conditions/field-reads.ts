@@ -3,7 +3,7 @@ import { type ParsedCel, listSubexpressions } from "./metered-environment.ts";
 
 export type CelExpression = ParsedCel["expr"];
 
-/** A place at which an expression reads a field. */
+/** One access to a field in an expression. */
 export interface FieldRead {
   /** The full name, like `target.name`. An item has the name of its list, so `apps[0].name` is `apps.name`. */
   readonly name: string;
@@ -57,7 +57,7 @@ function resolveField(expression: CelExpression | undefined, variables: Variable
   return key?.case === "int64Value" ? appendStep(owner, { name: "", spelling: `[${key.value}]` }) : undefined;
 }
 
-/** True if the field of this name is read, or something in it. */
+/** True if the read is of the field `name`, or of a field nested in it. */
 export function isWithinField(read: Pick<FieldRead, "name">, name: string): boolean {
   return `${read.name}.`.startsWith(`${name}.`);
 }

@@ -3,17 +3,19 @@ import { type ConditionResult, compileTree } from "./condition.ts";
 import { getCelCall, getCelConstant, type CelExpression, type FieldRead, isWithinField } from "./field-reads.ts";
 import { listSubexpressions } from "./metered-environment.ts";
 
-/** A part of a filter whose answer can make a read needless, like the first half of `cluster != null && cluster.name == "a"`. */
+/**
+ * A part of a filter whose result can make a read unnecessary, like the first half of `cluster != null && cluster.name == "a"`.
+ */
 interface Guard {
   readonly expression: CelExpression;
   readonly skipsOn: "yes" | "no";
 }
 
-/** Tells which reads of a filter an event needs. */
+/** Determines which field reads of a filter matter for an event. */
 export class Guards {
   readonly #tests: readonly FieldRead[];
   readonly #fixedFields: ReadonlyMap<EventType, object>;
-  /** Many reads share a guard, so each guard is compiled and asked only once. */
+  /** Many reads share a guard, so each guard is compiled and evaluated only once. */
   readonly #results = new Map<CelExpression, ReadonlyMap<EventType, ConditionResult>>();
 
   /** `fixedFields` has the fields that are the same in all events of a type. */
@@ -22,7 +24,7 @@ export class Guards {
     this.#fixedFields = fixedFields;
   }
 
-  /** True if the filter keeps events of this type from a read within the field `name`, or seems to. */
+  /** True if a guard skips, or probably skips, this read within the field `name` for events of this type. */
   isGuarded(read: FieldRead, { type, name }: { type: EventType; name: string }): boolean {
     return findGuards(read).some(({ expression, skipsOn }) => {
       const tests = this.#tests.filter((it) => it.expression === expression || it.ancestors.includes(expression));
@@ -30,7 +32,8 @@ export class Guards {
       if (hasMacro(expression)) return tests.length > 0;
       const kind = this.#evaluateGuard(expression).get(type)?.kind;
       if (kind !== "error") return kind === skipsOn;
-      // The answer depends on the single event. But a test like `rollout.phase == "failed"` may still imply that the field is set.
+      // The result depends on the individual event. But a test like `rollout.phase == "failed"` may still imply that the field is
+      // set.
       return tests.some((it) => it.name !== "type" && !isWithinField(it, name));
     });
   }

@@ -5,7 +5,7 @@ import { findClosestMatch } from "../../text/suggest.ts";
 import { findComparedTexts, findComparisons } from "./compared-texts.ts";
 import { isMeantAsPattern, formatPatternWarning } from "./literal-patterns.ts";
 
-// A filter that is valid may still wait for something that never comes. These are warnings, so the Notification stays in force.
+// A valid filter may still test for something that never occurs. These are warnings, so the Notification stays in effect.
 
 interface EnumField {
   readonly path: readonly [string, ...string[]];
@@ -22,7 +22,10 @@ function findEnumFields(shape: ValueShape, before: readonly string[]): readonly 
 
 const enumFields = findEnumFields(eventShape, []);
 
-/** Finds each text that is compared with a field which can never have it, such as `harm == "Down"` or `stage == "prod-*"`. */
+/**
+ * Finds each string that is compared with a field which can never have that value, such as `harm == "Down"` or `stage ==
+ * "prod-*"`.
+ */
 export function findImpossibleValues(when: string): readonly FieldError[] {
   const unknown = enumFields.flatMap(({ path, values }) =>
     findComparedTexts(when, path)

@@ -1,22 +1,25 @@
 import { quotePrintable } from "../../fields/format-value.ts";
 import { type FieldRead, isWithinField } from "./field-reads.ts";
 
-// `gitRepos.names` takes patterns, so people write them in filters too. There, only `matches` reads a text as a pattern.
+// `gitRepos.names` accepts patterns, so people write them in filters too. In a filter, only `matches` treats a string as a
+// pattern.
 
-/** A field and a text in quotes. */
+/** A field that is compared with a string literal. */
 export interface FieldComparison {
   readonly read: FieldRead;
-  /** CEL's name of the operator or method. "@in" means that the field is a list, in which the text is sought. */
+  /** CEL's name of the operator or method. "@in" means that the field is a list, which is searched for the string. */
   readonly operator: string;
   readonly text: string;
 }
 
 const prefixNames = (owner: string, ...names: string[]) => names.map((it) => `${owner}.${it}`);
 
-/** The characters of patterns that fields cannot hold. Any other field counts as free text. A HelmOp's `revision` may be "*". */
+/**
+ * The pattern characters that each field cannot contain. Any other field counts as free text. A HelmOp's `revision` may be "*".
+ */
 const impossibleCharacters: readonly { readonly characters: RegExp; readonly names: readonly string[] }[] = [
   {
-    // These are closed lists, names and labels of Kubernetes, and texts that are made of them.
+    // These are enums, Kubernetes names and labels, and strings that are built from them.
     characters: /[*?^$|[\\+]/,
     names: [
       ["type", "harm", "relation", "installation", "alertKey"],
@@ -48,7 +51,7 @@ export function isMeantAsPattern({ read, text }: FieldComparison): boolean {
   );
 }
 
-/** Says that the text is no pattern there, and which expression does what was meant. */
+/** Explains that the string is not treated as a pattern, and suggests the intended expression. */
 export function formatPatternWarning(comparison: FieldComparison): string {
   const { read, operator, text } = comparison;
   const method = suggestMethod(comparison);

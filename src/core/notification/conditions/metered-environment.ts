@@ -69,7 +69,6 @@ export function meterLoops(expression: Expression): number {
   return count;
 }
 
-/** The direct subexpressions. */
 export function listSubexpressions({ exprKind }: Expression): readonly Expression[] {
   const parts = (): readonly (Expression | undefined)[] => {
     switch (exprKind.case) {

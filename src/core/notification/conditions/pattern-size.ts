@@ -67,7 +67,7 @@ function getLastCodePoint(end: string): number {
   return Math.min(lastFolded, end.codePointAt(end.length > 2 || end.startsWith("\\") ? 1 : 0) ?? 0);
 }
 
-/** True if RE2 takes the text as a pattern. */
+/** True if RE2 can compile the pattern. */
 export function isValidPattern(pattern: string): boolean {
   try {
     RE2JS.compile(pattern);

@@ -1,6 +1,9 @@
 import { getTextPosition, type TextPosition } from "../../template/syntax.ts";
 
-/** What people write who know another language, or who copy from a document. The parser names the wrong place for most of it. */
+/**
+ * Syntax from other languages, and characters that were copied from documents. The parser reports the wrong position for most of
+ * these.
+ */
 const typos: readonly (readonly [RegExp, (found: string) => string])[] = [
   [/[“”„‘’«»]/, (found) => `${found} is a curly quote. Use straight quotes, as in "prod".`],
   [/(?<![\w.])and\b/i, (found) => `Use && instead of "${found}".`],
@@ -13,7 +16,7 @@ const typos: readonly (readonly [RegExp, (found: string) => string])[] = [
   [/(?<!&)&(?!&)|(?<!\|)\|(?!\|)/, (found) => `Use ${found}${found} instead of "${found}".`],
 ];
 
-/** The first such slip in an expression that does not parse, with its remedy; null if it has none. */
+/** The first such typo in an expression that does not parse, with its remedy; null if it has none. */
 export function findConditionTypo(source: string): (TextPosition & { readonly message: string }) | null {
   const code = source.replaceAll(/"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|\/\/.*/g, (it) => " ".repeat(it.length));
   const found = typos.flatMap(([pattern, remedy]) => {

@@ -23,7 +23,7 @@ export const discord: Preset = {
   joins: "message",
   group: { pattern: /^\d{1,20}$/, expected: 'a role ID in quotes, such as "123456789012345678"' },
   webhook: {
-    // Without this, Discord answers before it has saved the message. It then reports no error, and gives no id for an edit.
+    // Without this, Discord responds before it has saved the message. It then reports no error, and returns no id for an edit.
     query: { wait: "true" },
     // Discord requires the form "DiscordBot (URL, VERSION)". Signalman has no website, so a package URL names it.
     headers: { "User-Agent": `DiscordBot (pkg:generic/signalman, ${manifest.version})` },

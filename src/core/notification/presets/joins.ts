@@ -9,15 +9,16 @@ const byBody = new Map(
 );
 
 /**
- * What the apps of one cause share at this destination; undefined if nothing. Only a shipped body is known to be read by people.
- * Any other may rely on `gitRepo`, `stream` and `sequence`, and a thread belongs to one stream.
+ * What the apps of one cause share at this destination: a message, an alert, or nothing (undefined). Only a preset's body is
+ * certain to be read by people. Any other body may rely on `gitRepo`, `stream` and `sequence`, and a thread belongs to one
+ * stream.
  */
 export function getPresetJoinMode(config: DestinationConfig): Preset["joins"] {
   return isWebhook(config) && config.followUp === null && config.perCommit !== true ? byBody.get(config.body) : undefined;
 }
 
 /**
- * The same for news about clusters and repositories. A preset that edits its messages joins that too, unless the user has
+ * The same for events about clusters and repositories. A preset that edits its messages joins these too, unless the user has
  * listed the events.
  */
 export function getEventJoinMode({

@@ -41,7 +41,7 @@ export const mattermostOneMessage: Preset = {
     body: post,
     remember: { id: "answer.id", channel: "answer.channel_id" },
     followUp: {
-      // Mattermost answers 403 for a deleted post.
+      // Mattermost responds with 403 for a deleted post.
       lostWhen: 'status in [403, 404] || answer.id == "api.post.update_post.permissions_time_limit.app_error"',
       requests: [
         { method: "PUT", path: "{{remembered.id}}/patch", body: `{ "message": ${message} }\n` },

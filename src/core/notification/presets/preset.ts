@@ -23,10 +23,10 @@ export interface Preset {
   readonly when?: string;
   /** The default timing for this destination. It does not change the Notification's other destinations. */
   readonly timing?: { readonly maxHold: string };
-  /** How the chat names a group. Absent if the preset cannot mention one. */
+  /** The format of a group's name in the chat. Absent if the preset cannot mention a group. */
   readonly group?: {
     readonly pattern: RegExp;
-    /** The end of the message "Write …". */
+    /** The end of the message "Use …". */
     readonly expected: string;
     /** Set if no person's id has this form. */
     readonly isDistinct?: true;

@@ -38,7 +38,7 @@ export const slackApi: Preset = {
   description: "a message in any Slack channel, through a bot",
   webhook: {
     url: "https://slack.com/api/chat.postMessage",
-    // Slack answers 200 even when it rejects a message.
+    // Slack responds with 200 even when it rejects a message.
     deliveredWhen: "answer.ok",
     body: `{
   "channel": "{{channel}}",
@@ -65,7 +65,7 @@ const reply = `{
 }
 `;
 
-/** The errors after which a message can no longer be edited or answered. */
+/** The errors after which a message can no longer be edited or replied to. */
 const lostErrors = [
   "message_not_found",
   "cant_update_message",

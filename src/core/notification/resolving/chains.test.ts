@@ -33,7 +33,7 @@ test.each([
   ["deployments", "a", []],
   ["z", "a", ["gitRepos: {}"]],
   ["z", "deployments", ['gitRepos: { names: ["*"] }']],
-])("the workspace's override %s lies between the default and %s", (wide, narrow, selection) => {
+])("the workspace's override %s applies between the default and %s", (wide, narrow, selection) => {
   const all = [
     override(narrow, [forShop, hook("method: PUT")]),
     override(wide, [...selection, hook(`${at("ours")}, ${token("name: ours")}`)]),
@@ -57,7 +57,7 @@ test.each([
     expect(shown(rulesOf(order).filter((it) => !it.suspended))).toEqual(["POST /won -", "POST /more -"]);
 });
 
-test("an override of nothing sends nothing, and says so", () => {
+test("an override without a default sends nothing, and reports a problem", () => {
   const all = [notification(hook(at("all")), { namespace: "other" }), override("a", [hook(at("own"))])];
   expect([rulesOf(all), codesOf(all)]).toEqual([[], ["NothingToOverride spec.overrides"]]);
 });

@@ -5,8 +5,8 @@ import { coversNamespace, selectsAllGitRepos } from "./match.ts";
 import { formatNotificationName } from "./context-conflicts.ts";
 import { createIndex, memoize } from "./lookup.ts";
 
-// This file alone says which Notification overrides which. A **family** is a default with all its overrides, and has the default's
-// name. The default is the ClusterNotification of that name. Where none applies, it is the Notification of that name.
+// Only this file decides which Notification overrides which. A **family** is a default with all its overrides, and has the
+// default's name. The default is the ClusterNotification of that name. Where none applies, it is the Notification of that name.
 
 /** The Notifications that are merged into rules: the default, the workspace's override, and one for some GitRepos. Never empty. */
 export type Chain = readonly Notification[];
@@ -85,17 +85,20 @@ export function dedupeNotifications(notifications: readonly Notification[]): rea
   return [...new Map(notifications.map((it) => [formatNotificationName(it.identity), it])).values()];
 }
 
-/** The default's own name wins, and then the alphabet. Age would differ in files, in the cluster and after a restore. */
+/**
+ * The override with the default's name wins, and then alphabetical order decides. Age would differ in files, in the cluster and
+ * after a restore.
+ */
 function compareOverrides(one: Notification, other: Notification): number {
   return Number(hasOwnName(one)) - Number(hasOwnName(other)) || (one.identity.name < other.identity.name ? -1 : 1);
 }
 
-/** The chain in force for a GitRepo that all members select. */
+/** The chain in effect for a GitRepo that all members select. */
 export function getWinningChain({ top, wide, narrow }: Family): Chain {
   return [...top, ...wide.slice(0, 1), ...narrow.slice(0, 1)];
 }
 
-/** The chain in force for what belongs to no GitRepo, such as a cluster. */
+/** The chain in effect for a subject that belongs to no GitRepo, such as a cluster. */
 export function getWorkspaceChain(family: Family): Chain {
   return getWinningChain({ ...family, narrow: [] });
 }
@@ -112,7 +115,7 @@ export function findLevelsAbove(own: Notification, all: readonly Notification[])
   const others = findNotificationsByName(all, namespace, name).filter(
     (it) => getFamilyName(it) === name && it.identity !== own.identity,
   );
-  // A ClusterNotification for other namespaces gives way to the namespace's own default.
+  // The namespace's own default takes priority over a ClusterNotification that is for other namespaces.
   const hasLocalDefault = others.some((it) => !isClusterWide(it) && !hasOwnName(it)) && hasOwnName(own);
   const applying = others.filter((it) => !hasLocalDefault || !isClusterWide(it) || coversNamespace(it, namespace));
   const family = buildFamily(name, [...applying.filter((it) => !hasOwnName(it) || selectsAllGitRepos(it)), own]);

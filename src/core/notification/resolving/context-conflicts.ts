@@ -14,7 +14,7 @@ export interface ResolvedRules {
 }
 
 export interface RuleProblem extends NotificationProblem {
-  /** Set if the problem concerns only clusters outside of these targets. Often there are none, and then nothing is missing. */
+  /** Set if the problem affects only clusters outside of these targets. Often there are none, and then nothing is missing. */
   readonly outsideOf?: TargetSet;
 }
 
@@ -80,7 +80,7 @@ export function getMarkNameOrigin(rule: Rule): FieldOrigin {
   return rule.namedAt ?? { notification: getRuleAuthor(rule), path: ["spec", "destinations"] };
 }
 
-/** Names what the rule writes, for an error message: `the commit status "fleet/fleet-default/shop"`. */
+/** Describes what the rule writes, for an error message: `the commit status "fleet/fleet-default/shop"`. */
 function describeMark(rule: Rule, markName: string): string {
   const { config } = rule;
   if (isHistoryRule(rule)) return "the history";
@@ -131,7 +131,7 @@ function formatOverrideHint({ notification: own }: Rule, { notification, destina
   return ` To override it, set "overrides: ${notification.name}" and name the destination "${destination}".`;
 }
 
-/** True if the Notification has targets, and this rule is for the clusters that none of them claims. */
+/** True if the Notification has targets, and this rule is for the clusters that none of them matches. */
 function isOutsideTargets({ target, targets }: Rule): boolean {
   return target === "" && targets.targets.length > 1;
 }

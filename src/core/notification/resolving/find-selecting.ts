@@ -7,9 +7,9 @@ import { compileMatcher, type GitRepoMatcher } from "./match.ts";
 
 type Selected = Parameters<GitRepoMatcher>[0];
 
-/** It is quicker to try this many Notifications than to look them up. */
+/** Up to this many Notifications, a linear search is faster than the index. */
 const linearSearchMax = 8;
-/** A pattern is indexed by one piece of its text, of this length. */
+/** A pattern is indexed by one substring of this length. */
 const substringLength = 4;
 const wildcard = /[*?]/;
 const matcherOnce = memoize<GitRepoMatcher>();
@@ -21,7 +21,7 @@ export function findSelectingNotifications(all: readonly Notification[], gitRepo
   return candidates.filter((it) => matcherOnce([it], () => compileMatcher(it))(gitRepo));
 }
 
-/** A GitRepo's traits are its name, the patterns that fit it, its labels and their keys. All GitRepos have the trait "". */
+/** A GitRepo's traits are its name, the patterns that match it, its labels and their keys. All GitRepos have the trait "". */
 function listTraits({ namespace, name: fullName, labels }: Selected, all: readonly Notification[]): readonly string[] {
   const name = getHelmOpName(fullName) ?? fullName;
   const listNamePatterns = (own: Notification) => listSelections(own).flatMap((it) => it.names ?? []);

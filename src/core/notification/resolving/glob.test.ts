@@ -37,7 +37,7 @@ describe("patterns for names", () => {
   });
 
   test("many stars do not take longer than name × pattern steps", () => {
-    // A matcher that asks every star again would take 2^60 steps here.
+    // A matcher that backtracks at every star would take 2^60 steps here.
     const pattern = "*a".repeat(120) + "b";
     expect(compileGlob(pattern)("a".repeat(253))).toBe(false);
   });

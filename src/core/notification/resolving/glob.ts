@@ -1,4 +1,4 @@
-/** True if the whole name fits the pattern. */
+/** True if the whole name matches the pattern. */
 export type Glob = (name: string) => boolean;
 
 /**

@@ -86,7 +86,7 @@ describe("a namespace without a grant", () => {
       expect(resolved(upper, lower, { spec })).toMatchObject({ hasSecret: true, problems: [] });
   });
 
-  test("is told what it lacks, and whether anything is sent", () => {
+  test("gets a problem that lists what is not inherited, and whether anything is sent", () => {
     const lower = { webhook: { method: "DELETE" } };
     const [unsent, sent] = [resolved(secretUrl, lower), resolved(credentials, lower)];
     expect([unsent.rules.length, sent.rules.length, sent.problems]).toEqual([0, 1, ["team-a SecretNotInherited"]]);

@@ -67,7 +67,7 @@ export interface Inheritance {
 }
 
 /**
- * Applies an override. The secrets of a ClusterNotification are given for the request that it describes. So an override that
+ * Applies an override. The secrets of a ClusterNotification are meant only for the request that it describes. So an override that
  * changes a closed field inherits none of them. The namespace's own secrets still pass from one of its overrides to the next.
  */
 export function applyOverride(upper: DestinationSpec, override: DestinationOverride): Inheritance {
@@ -108,7 +108,7 @@ function stripSecrets(destination: DestinationSpec): DestinationSpec {
   };
 }
 
-/** The fields that are merged one by one, by the names that `overridable` has for them. */
+/** The fields that are merged individually, keyed by their names in `overridable`. */
 function flattenFields(destination: DestinationSpec): ReadonlyMap<string, unknown> {
   const host = findConfiguredHost(destination);
   const groups = new Set(["webhook", "history", ...(host === null ? [] : [host.name, `${host.name}.${host.kind}`])]);

@@ -14,7 +14,10 @@ import { findSelectingNotifications } from "./find-selecting.ts";
 import { coversNamespace, type SelectedGitRepo } from "./match.ts";
 import { type ExpandedNotification, applyTargetsFrom } from "./targets-from.ts";
 
-/** All Notifications as levels: `targetsFrom` is applied, and a default that was never valid keeps its place, without destinations. */
+/**
+ * All Notifications as levels: `targetsFrom` is applied, and a default that was never valid remains as a level without
+ * destinations.
+ */
 export class Levels {
   readonly valid: readonly ExpandedNotification[];
   /** All levels that can apply, the ClusterNotifications first. A level stays the same object until it changes. */
@@ -97,7 +100,10 @@ function isOverride(level: Notification, valid: readonly Notification[]): boolea
   return hasOwnName(level) || findNotificationsByName(valid, namespace, name).some(isDefault);
 }
 
-/** True for an override whose default does not exist. It is left out, or else both would send after a typo in `overrides`. */
+/**
+ * True for an override whose default does not exist. It is excluded, because otherwise both would send after a typo in
+ * `overrides`.
+ */
 function isDanglingOverride(level: Notification, all: readonly Notification[]): boolean {
   return hasOwnName(level) && findNotificationsByName(all, level.identity.namespace, getFamilyName(level)).every(hasOwnName);
 }

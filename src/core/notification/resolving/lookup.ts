@@ -1,6 +1,5 @@
-// Thousands of Notifications each depend on a few others. `createIndex` finds those few, and `memoize` keeps what follows from
-// them. Both go by the identity of objects, which never change. So nothing has to be invalidated, and a result is freed with its
-// inputs.
+// Thousands of Notifications each depend on a few others. `createIndex` finds those few, and `memoize` caches what is computed
+// from them. Both use the identity of immutable objects. So nothing has to be invalidated, and a result is freed with its inputs.
 
 interface Memo<Result> {
   next?: WeakMap<object, Memo<Result>>;
@@ -22,8 +21,8 @@ export function memoize<Result>(): (inputs: readonly object[], make: () => Resul
 }
 
 /**
- * Returns a function that finds the items that have any of some keys, in the order of their list. A list is indexed at its first
- * use, so pass the same array each time. `getCount` says how many earlier items have a key.
+ * Returns a function that finds the items that have any of the given keys, in list order. A list is indexed at its first use, so
+ * pass the same array each time. `getCount` returns how many earlier items have a key.
  */
 export function createIndex<Item>(
   getKeys: (item: Item, getCount: (key: string) => number) => readonly string[],

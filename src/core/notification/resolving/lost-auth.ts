@@ -8,8 +8,8 @@ import { getFinalNames } from "./final-destinations.ts";
 import { buildTargetSet, getMergedDestination } from "./target-set.ts";
 
 /**
- * Finds the entries that take `auth` away from a destination, in an override or in a target (`mergeDestination`). The other
- * receiver may need none, so the warning is for commands, and does not stay in the Notification's status.
+ * Finds the entries that remove `auth` from a destination, in an override or in a target (`mergeDestination`). The new receiver
+ * may not need any, so only commands show this warning, and the Notification's status does not.
  */
 export function findLostAuth(own: Notification, all: readonly Notification[]): readonly Problem[] {
   const above = listSpecs(findLevelsAbove(own, all));

@@ -19,7 +19,7 @@ export interface RuleSettings {
   readonly suspend: boolean;
   readonly target: Target;
   readonly targets: TargetSet;
-  /** The `timing` that each level writes for the target. Each of them has priority over a preset's timing. */
+  /** The `timing` that each level sets for the target. Each of them has priority over a preset's timing. */
   readonly timings: readonly (TimingSpec | undefined)[];
   /** Compiles `when`, with a cache. */
   readonly compileCached: (source: string) => CelCondition;
@@ -27,7 +27,7 @@ export interface RuleSettings {
   readonly namespace: string;
 }
 
-/** A complete destination (see `validateMergedDestination`) with every default filled in. */
+/** Builds the rule of a complete destination (see `validateMergedDestination`), with every default filled in. */
 export function buildRule(owner: Notification, settings: RuleSettings, destination: DestinationSpec): Rule {
   const config = buildConfig(destination, settings.namespace);
   const { order = getDestinationTraits(config.type).keepsRollouts ? "every" : "latest", suspend = false } = destination;

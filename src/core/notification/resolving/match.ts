@@ -23,7 +23,7 @@ export function hasSameRuleInputs(one: SelectedGitRepo, other: SelectedGitRepo):
   return isSameGitRepo && branch === other.branch && revision === other.revision && isSameValue(one.labels, other.labels);
 }
 
-/** True if the Notification is about the GitRepo. */
+/** True if the Notification selects the GitRepo. */
 export type GitRepoMatcher = (gitRepo: Pick<GitRepoRecord, "namespace" | "name" | "labels">) => boolean;
 
 /**
@@ -49,7 +49,7 @@ function compileSelection(identity: NotificationIdentity, selection: GitReposSpe
     matchesNamespace(namespace) && matchesName(name) && (selector === undefined || matchesLabels(selector, labels));
 }
 
-/** True if `spec.gitRepos` leaves out no GitRepo of a namespace. */
+/** True if `spec.gitRepos` excludes no GitRepo of a namespace. */
 export function selectsAllGitRepos({ spec }: Notification): boolean {
   const { names, selector: { matchLabels = {}, matchExpressions = [] } = {} }: GitReposSpec = spec.gitRepos ?? {};
   const hasAllNames = names === undefined || names.some((it) => /^\*+$/.test(it));
@@ -66,7 +66,7 @@ export function selectsWithLabels({ identity, spec }: Notification, gitRepo: { n
   return compileMatcher({ identity, spec: { ...spec, [field]: others } } as Notification)({ ...gitRepo, labels: {} });
 }
 
-/** Compiles `spec.gitRepos` without its label selector: true for a GitRepo that the right labels would get selected. */
+/** Compiles `spec.gitRepos` without its label selector: true for a GitRepo that would be selected if it had the right labels. */
 export function compileMatcherWithoutLabels({
   identity,
   spec,

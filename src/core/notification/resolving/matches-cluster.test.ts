@@ -5,7 +5,7 @@ const cluster = { name: "c-8xk2", displayName: "edge-7", labels: { stage: "prod"
 const groups = new Set(["europe"]);
 const matches = (match: Parameters<typeof matchesCluster>[0]) => matchesCluster(match, { cluster, groups });
 
-describe("which clusters a target claims (fleet-facts: as Fleet's own targets)", () => {
+describe("which clusters a target matches (fleet-facts: as Fleet's own targets)", () => {
   test.each([
     [{ clusterName: "c-8xk2" }, true],
     [{ clusterName: "edge-7" }, true],

@@ -12,7 +12,8 @@ export function mergeDestination(upper: DestinationSpec, lower: DestinationSpec)
   const lowerType = getDestinationType(lower);
   // A level without a type only changes fields. It does not count as another type.
   if (lowerType !== null && upperType !== null && lowerType !== upperType) return lower;
-  // Another preset is another service, with its own address. The inherited token must not go there, nor a body in the wrong form.
+  // Another preset is another service, with its own address. It must receive neither the inherited token nor a body in the wrong
+  // format.
   const preset = lower.webhook?.preset;
   if (preset !== undefined && upper.webhook !== undefined && preset !== upper.webhook.preset) return lower;
   const host = findConfiguredHost(upper);

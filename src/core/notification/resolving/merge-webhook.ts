@@ -5,8 +5,9 @@ import { applyPreset } from "../schema/apply-preset.ts";
 /**
  * Overrides a webhook with the lower level's fields. An override that changes the address (`url`, `urlSecretRef`) does not
  * inherit auth, headers, signing or tls. Otherwise a tenant could have the platform's token sent to the tenant's own server. An
- * override that changes the body does not inherit `auth.body`: that key is given for the platform's own text. Changed follow-ups
- * or another `query` can reach other places on the same host, so such an override inherits no credentials either, nor a URL from a Secret.
+ * override that changes the body does not inherit `auth.body`: that key is meant for the platform's own text. Changed follow-ups
+ * or another `query` can reach other resources on the same host, so such an override inherits no credentials either, nor a URL
+ * from a Secret.
  */
 export function mergeWebhook(upper: WebhookSpec, lower: WebhookSpec | undefined): WebhookSpec {
   if (lower === undefined) return upper;

@@ -34,14 +34,14 @@ export function checkDefaultExists(
     return problem(`"${name}" is invalid, so this override is not in effect. See the status of that object for the error.`);
   const override = visible.find((it) => it.identity.name === name);
   if (override !== undefined) return problem(`"${name}" is itself an override. Set overrides: ${getFamilyName(override)}.`);
-  // A tenant must not learn the names of ClusterNotifications that are for other namespaces.
+  // The names of ClusterNotifications that are for other namespaces must not be disclosed to a tenant.
   const known = findDefaultNotifications(valid, namespace).filter((it) => coversNamespace(it, namespace));
   const suggestion = findClosestMatch(name, known.map(getFamilyName));
   const remedy = suggestion === null ? "Specify an existing name, or remove overrides." : `Did you mean "${suggestion}"?`;
   return problem(`There is no ClusterNotification, or Notification in this namespace, named "${name}". ${remedy}`);
 }
 
-/** The warning for a Notification whose `spec.overrides` is its own name. It works as a default, so it stays in force. */
+/** The warning for a Notification whose `spec.overrides` is its own name. It works as a default, so it stays in effect. */
 export function findSelfReference(own: Notification, { valid, invalid, isComplete }: WarningContext): readonly Problem[] {
   const { name, namespace } = own.identity;
   if (!("overrides" in own.spec) || own.spec.overrides !== name) return [];
@@ -65,7 +65,7 @@ export function findFamilyProblems(
   ];
 }
 
-/** Both sides hear of a conflict. For the winner it is only a warning, because all its messages are sent. */
+/** A conflict is reported on both sides. For the winner it is only a warning, because all its messages are sent. */
 function findOverrideConflicts([winner, ...losers]: readonly Notification[], selected: string): readonly NotificationProblem[] {
   if (winner === undefined) return [];
   const reason = hasOwnName(winner)

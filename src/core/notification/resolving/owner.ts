@@ -7,8 +7,8 @@ import { isPlatformNamespace } from "./repository-policy.ts";
 const ownRowFields: ReadonlySet<string> = new Set(["announceFailures", "cherryPicks", "previews", "sources"]);
 
 /**
- * Sets `Rule.owner` if a tenant wrote the destination or changed what it sends. `written` is the destination as the Notification
- * in `namespace` has it, if it does.
+ * Sets `Rule.owner` if a tenant defined the destination or changed what it sends. `configured` is the destination's entry in the
+ * Notification in `namespace`, if there is one.
  */
 export function setRuleOwner(rule: Rule, configured: DestinationSpec | undefined, namespace: string): Rule {
   if (configured === undefined || isPlatformNamespace(namespace)) return rule;

@@ -16,7 +16,7 @@ function resolved(destination: object, spec: object = {}) {
   return { lower, rules: resolution.getRules(gitRepo()).rules, problems };
 }
 
-test("written fields win, and written headers join those that the service needs", () => {
+test("configured fields win, and configured headers are added to those that the service needs", () => {
   const webhook = { preset: "discord", url, body: "{}", headers: { "X-Team": "shop" } };
   expect(resolved({ events: ["AppFailed"], webhook }).rules).toMatchObject([
     {
@@ -34,7 +34,7 @@ test("written fields win, and written headers join those that the service needs"
   ]);
 });
 
-test("the short maxHold is the pager's alone, and a written one wins", () => {
+test("the short maxHold applies only to the pager, and a configured one wins", () => {
   const destinations = [
     { name: "pager", webhook: pager },
     { name: "chat", webhook: { preset: "slack", url } },
@@ -54,7 +54,7 @@ test("the short maxHold is the pager's alone, and a written one wins", () => {
   expect(resolved({ webhook: pager }, { timing: { maxHold: "1m" } }).rules).toMatchObject([{ timing: { maxHoldMs: 60_000 } }]);
 });
 
-test("what a preset lacks or cannot use is named, and makes no rule", () => {
+test("a field that a preset requires or cannot use is reported, and no rule is built", () => {
   const all = [
     { webhook: { preset: "slack" } },
     { webhook: { preset: "slack", url, channel: "#deploys" } },

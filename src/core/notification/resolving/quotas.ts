@@ -14,8 +14,8 @@ interface Quota {
 }
 
 /**
- * Finds the `requested` specs that exceed a limit. The specs `inEffect` keep their places, also above a limit, and the oldest of
- * the others get the rest. Each namespace counts by itself, so that no tenant can use up the places of another.
+ * Finds the `requested` specs that exceed a limit. The specs `inEffect` keep their slots, even above a limit, and the oldest of
+ * the others get the rest. Each namespace is counted separately, so that no tenant can use up another's slots.
  */
 export function findOverQuota(
   requested: readonly Notification[],

@@ -127,7 +127,7 @@ describe("the rules of a GitRepo that may not report to its repository", () => {
     }
   });
 
-  test("a grant for comments takes nothing from a full one", () => {
+  test("a grant for comments does not restrict a full one", () => {
     const policy = createRepositoryPolicy([
       { namespace: "team-a", repository: "acme/*", only: "comments" },
       { namespace: "team-a", repository: "acme/shop" },
@@ -135,7 +135,7 @@ describe("the rules of a GitRepo that may not report to its repository", () => {
     expect(namesOf(resolveRules([written], { policy }))).toEqual(["status", "pr", "hook"]);
   });
 
-  test("a ClusterNotification does not lend its rights", () => {
+  test("a ClusterNotification gives a tenant no additional rights", () => {
     const platform = clusterNotification("destinations: [{ name: status, github: { commitStatus: {} } }]");
     expect(namesOf(resolveRules([platform], { policy: createRepositoryPolicy([]) }))).toEqual([]);
   });

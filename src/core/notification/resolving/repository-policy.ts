@@ -96,7 +96,7 @@ export function isGrantedTenant(
   return getNamespaceTrust(namespace, policy) === "granted" && policy({ namespace, repo, needsFullGrant: true });
 }
 
-/** The policy for commands other than `run`. If they get no grants, the grants of `run` are unknown, so all is allowed. */
+/** The policy for commands other than `run`. If they get no grants, the grants of `run` are unknown, so everything is allowed. */
 export function createCommandPolicy(grants: readonly RepositoryGrant[]): RepositoryPolicy {
   return grants.length === 0 ? allowAnyRepository : createRepositoryPolicy(grants);
 }

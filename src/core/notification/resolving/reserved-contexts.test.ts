@@ -14,7 +14,7 @@ interface Setting {
   readonly installation?: string;
 }
 
-/** "written", or the namespace that the refusal names. */
+/** "written", or the namespace that the rejection names. */
 function resultOf(context: string, setting: Setting = {}): string | undefined {
   const { namespace = "team-a", name = "mine", granted = ["team-a", "team-b"], inUse = [], installation = "" } = setting;
   const policy = createRepositoryPolicy(granted.map((it) => ({ namespace: it, repository: "acme/shop" })));
@@ -24,7 +24,7 @@ function resultOf(context: string, setting: Setting = {}): string | undefined {
   return rules.length > 0 ? "written" : /belongs to namespace ([a-z-]+)/.exec(problems[0]?.problem.message ?? "")?.[1];
 }
 
-describe("a context that names another namespace is refused, though that has no GitRepo", () => {
+describe("a context that names another namespace is rejected, even if that namespace has no GitRepo", () => {
   test.each<[string, Setting, string]>([
     ["gate/fleet-default/shop", {}, "fleet-default"],
     ["fleet/fleet-local/shop (prod)", {}, "fleet-local"],
@@ -52,7 +52,7 @@ describe("a context that names another namespace is refused, though that has no 
     expect(resolution.getRules(gitRepo({ namespace: "team-a" })).rules).toEqual([]);
   });
 
-  test("the problem is shown where the override has written the context", () => {
+  test("the problem is shown where the override sets the context", () => {
     const override = notification(status({ context: "gate/fleet-default/shop" }), { namespace: "team-a" });
     const { problems } = resolveRules([clusterNotification(status({})), override]).getRules(gitRepo({ namespace: "team-a" }));
     expect(problems).toEqual([
@@ -69,7 +69,7 @@ describe("a context that names another namespace is refused, though that has no 
     ]);
   });
 
-  test("a group cannot be judged under one name and written under another", () => {
+  test("a group cannot be checked under one name and written under another", () => {
     const context = '{{#if (eq gitRepo.name "github.com/acme/shop@main")}}gate/fleet-default/shop{{else}}harmless{{/if}}';
     const own = notification(status({ context, group: "repository" }), { namespace: "team-a" });
     const { rules } = resolveRules([own]).getRules(gitRepo({ namespace: "team-a" }));

@@ -33,7 +33,7 @@ export function findAllSpecProblems(
 }
 
 /**
- * The problems that `findAllSpecProblems` would find in one spec beside the `others`, except for those that depend on a grant.
+ * The problems that `findAllSpecProblems` would find in one spec, given the `others`, except for those that depend on a grant.
  */
 export function findSpecProblems(
   own: Notification,

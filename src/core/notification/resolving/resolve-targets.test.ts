@@ -21,7 +21,7 @@ ${rest}`;
   const webhooks = (rules: readonly Rule[]) =>
     Object.fromEntries(rules.map((it) => [`${it.destination} ${it.target}`.trim(), (it.config as WebhookConfig).url]));
 
-  test("each target has every destination, and the clusters that none claims are the unnamed one", () => {
+  test("each target has every destination, and unmatched clusters form the unnamed target", () => {
     const rules = rulesOf([notification(stages("- { name: dev, match: { clusterName: dev-1 } }"))]);
     expect(rules.map((it) => `${it.destination} ${it.target}`)).toEqual(["chat prod", "chat dev", "chat "]);
     expect(rules[0]?.targets.targets.map((it) => it.match)).toEqual([{ clusterGroup: "prod" }, { clusterName: "dev-1" }, null]);
@@ -96,7 +96,7 @@ targets:
 - { name: dev, match: { clusterGroup: dev } }
 `);
 
-  test("a Notification's targets come after the ClusterNotification's, and may leave out a match that is there", () => {
+  test("a Notification's targets come after the ClusterNotification's, and may omit an inherited match", () => {
     const own = notification(
       "destinations: [{ name: chat, order: every }]\ntargets: [{ name: edge, match: { clusterName: e } }, { name: dev, timing: { settle: 1s } }]",
     );
@@ -110,7 +110,7 @@ targets:
     expect(new Set(rules.map((it) => it.targets.key)).size).toBe(1);
   });
 
-  test("no target of the platform's brings its token to an address that a tenant wrote", () => {
+  test("no platform target sends its token to an address that a tenant configured", () => {
     const tenant = notification("destinations: [{ name: chat, webhook: { url: 'https://tenant.example' } }]");
     for (const { config } of rulesOf([platform, tenant]))
       expect(config).toMatchObject({ url: "https://tenant.example", auth: { kind: "none" } });
@@ -155,7 +155,7 @@ describe("targets that write one context", () => {
     return problems.map((it) => it.problem.message);
   };
 
-  test("are both named in the problem, with the part that the context lacks", () => {
+  test("are both named in the problem, with the part that is missing from the context", () => {
     const writer = 'GitRepo fleet-default/shop: destination "status" of target "dev" already writes the commit status "deploy".';
     const remedy = "Add {{target.name}} to the context to make it unique for each target.";
     expect(problemsFor("deploy")).toEqual([

@@ -172,7 +172,7 @@ describe("levels: a Notification overrides the ClusterNotification of its name, 
     expect((rules[1]!.config as WebhookConfig).auth).toMatchObject({ secret: { namespace: "fleet-default" } });
   });
 
-  test("suspend mutes all of it, or one destination; a lower level can say otherwise", () => {
+  test("suspend mutes all of it, or one destination; a lower level can override that", () => {
     expect(rulesOf([notification(`${status}\nsuspend: true`)])[0]?.suspended).toBe(true);
     const muted = clusterNotification(`${platformHook}\nsuspend: true`);
     expect(rulesOf([muted])[0]?.suspended).toBe(true);
@@ -237,14 +237,14 @@ describe("two commit statuses in one context", () => {
     `);
   });
 
-  test("a muted one takes no part", () => {
+  test("a muted one does not compete", () => {
     const muted = notification(`${status}\nsuspend: true`, { name: "older", created: "2026-11-01T00:00:00Z" });
     const { rules, problems } = resolveRules([younger, muted]).getRules(gitRepo());
     expect(rules.map((it) => `${it.notification.name} ${it.suspended}`)).toEqual(["a-younger false", "older true"]);
     expect(problems).toEqual([]);
   });
 
-  test("one of another GitHub takes no part: it cannot write there", () => {
+  test("one of another GitHub does not compete: it cannot write there", () => {
     const github =
       "{ commitStatus: {}, apiUrl: 'https://ghes.example.com/api/v3', auth: { tokenSecretRef: { name: a, key: b } } }";
     const onGhes = notification(`destinations: [{ name: status, github: ${github} }]`, {

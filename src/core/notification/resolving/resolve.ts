@@ -24,9 +24,12 @@ import { addBoardUrl } from "./board-url.ts";
 import { addHostPages } from "./host-pages.ts";
 
 export interface RuleResolution {
-  /** The rules of a namespace apart from any GitRepo, suspended ones included. A default's GitRepo selector is ignored. */
+  /**
+   * The rules of a namespace that are independent of any GitRepo, including suspended ones. A default's GitRepo selector is
+   * ignored.
+   */
   getClusterRules(namespace: string): readonly Rule[];
-  /** Who may get the events of a namespace's Clusters, in one list for each destination. */
+  /** The possible receivers of the events of a namespace's Clusters, in one list for each destination. */
   getClusterReceivers(namespace: string): readonly (readonly ClusterReceiver[])[];
   /** Problems that do not depend on a GitRepo, such as destinations that no level completes. These make no rules. */
   readonly problems: readonly NotificationProblem[];
@@ -41,9 +44,9 @@ export interface RuleResolution {
   /** The rules that the GitRepo would have if exactly these levels selected it. */
   getRulesForLevels(selecting: readonly Notification[], gitRepo: SelectedGitRepo): ResolvedRules;
   readonly levels: Levels;
-  /** The targets by which the gauge divides the GitRepo's clusters, independent of destinations. */
+  /** The targets by which the gauge partitions the GitRepo's clusters, independent of destinations. */
   getFinestTargets(gitRepo: SelectedGitRepo): TargetSet;
-  /** What gives the stages of a GitRepo's clusters, or of a cluster in this namespace apart from any GitRepo. */
+  /** The targets that determine the stages of a GitRepo's clusters, or of a cluster in this namespace without a GitRepo. */
   getStageSources(subject: SelectedGitRepo | string): StageSources;
 }
 
@@ -62,15 +65,14 @@ interface HostAccess extends Omit<Reservations, "getFinalRules"> {
 export type RuleCache = Map<string, { readonly gitRepo: SelectedGitRepo; readonly rules: ResolvedRules }>;
 
 /**
- * Makes the rules of all Notifications (docs/reference/configuration.md#overrides). For one GitRepo:
- *
- * 1. The Notifications that select it (`Levels`) are sorted into families: a default with its overrides (chains.ts). 2. The
- * levels of each family are merged (`buildFamilyRules`, `buildChainRules`). An invalid default suspends the result. 3. A host's
- * destination makes no rule if the GitRepo's namespace may not report to its repository (`applyRepositoryPolicy`). It makes none
- * for a HelmOp either, because a chart has no commit (`canReportSource`). 4. A context that belongs to another namespace, or to a
- * final gate, makes no rule (`removeReservedContexts`). 5. If two commit statuses or check runs have the same name on the
- * GitRepo's host, the younger makes no rule (`resolveContextConflicts`). core/active-rules/context-owners.ts does the same
- * between the GitRepos of one repository.
+ * Builds the rules of all Notifications (docs/reference/configuration.md#overrides). For one GitRepo:
+ * 1. The Notifications that select it (`Levels`) are grouped into families: a default with its overrides (chains.ts).
+ * 2. The levels of each family are merged (`buildFamilyRules`, `buildChainRules`). An invalid default suspends the result.
+ * 3. A host's destination gets no rule if the GitRepo's namespace may not report to its repository (`applyRepositoryPolicy`), or
+ * for a HelmOp, because a chart has no commit (`canReportSource`).
+ * 4. A context that belongs to another namespace, or to a final gate, gets no rule (`removeReservedContexts`).
+ * 5. If two commit statuses or check runs have the same name on the GitRepo's host, the newer gets no rule
+ * (`resolveContextConflicts`). core/active-rules/context-owners.ts does the same between the GitRepos of one repository.
  */
 export function resolveRules(
   notifications: readonly Notification[],
@@ -180,8 +182,8 @@ function createFinalRuleFinder(upper: readonly Notification[], merge: Merge): Re
 }
 
 /**
- * Caches a GitRepo's rules until a field that they depend on changes. Each poll makes a new record of the GitRepo, and each of
- * its streams asks for the rules. Bounded by `limits.cachedGitReposMax`.
+ * Caches a GitRepo's rules until a field that they depend on changes. Each poll creates a new record of the GitRepo, and each of
+ * its streams needs the rules. Bounded by `limits.cachedGitReposMax`.
  */
 function memoizeByGitRepo(cache: RuleCache, make: RuleResolution["getRules"]): RuleResolution["getRules"] {
   return (gitRepo) => {

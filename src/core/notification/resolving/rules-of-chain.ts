@@ -23,18 +23,19 @@ interface MergeOptions {
 
 /**
  * Merges the levels of a chain, and the targets within them:
- *
- * 1. The targets of all levels are joined (`buildTargetSet`). Unclaimed clusters form the unnamed target. 2. In each target,
- * `modified` and each duration of `timing` come from the lowest level that sets them. On each level, the target comes before the
- * spec. 3. On each level, a target's destinations first override the level's destinations of the same name. Then each level's
- * result overrides the one above. So an override wins over a target of its default. 4. An override works field by field, and some
- * changes inherit less (`mergeDestination`). 5. A tenant's override that changes a field which is not open to it inherits nothing
- * secret (`inherit`). 6. A destination that only a target has makes a rule only for that target. 7. A field that no level sets
- * gets its preset's value, or else its default (docs/reference/notification.md). 8. A destination that still lacks a type, a url
- * or a template's body makes no rule. 9. `suspend` on a Notification, a target or a destination mutes its rules. The caller
- * checks the GitRepo's own annotation. 10. A destination with `final: true` is resolved as if there were no override.
- *
- * A Secret is read from the namespace given by the level that names it.
+ * 1. The targets of all levels are joined (`buildTargetSet`). Unmatched clusters form the unnamed target.
+ * 2. In each target, `modified` and each duration of `timing` come from the lowest level that sets them. On each level, the
+ * target comes before the spec.
+ * 3. On each level, a target's destinations first override the level's destinations of the same name. Then each level's result
+ * overrides the one above. So an override wins over a target of its default.
+ * 4. An override works field by field, and some changes inherit less (`mergeDestination`).
+ * 5. A tenant's override that changes a field which is not open to it inherits no secrets (`applyOverride`).
+ * 6. A destination that only a target has gets a rule only for that target.
+ * 7. A field that no level sets gets its preset's value, or else its default (docs/reference/notification.md).
+ * 8. A destination that still has no type, url or template body gets no rule.
+ * 9. `suspend` on a Notification, a target or a destination mutes its rules. The caller checks the GitRepo's own annotation.
+ * 10. A destination with `final: true` is resolved as if there were no override.
+ * A Secret is read from the namespace given by the level that references it.
  */
 export function buildChainRules(chain: Chain, options: MergeOptions): readonly Rule[] {
   const finalNames = getFinalNames(chain[0]?.spec ?? null);
@@ -50,7 +51,7 @@ function mergeRules(chain: Chain, options: MergeOptions): Rule[] {
     .map((it) => addOrigins(it, chain));
 }
 
-/** Adds who wrote the rule: its levels, its owner, and the place of its marks' name. */
+/** Adds the rule's origins: its levels, its owner, and where the name of its marks is configured. */
 function addOrigins(rule: Rule, chain: Chain): Rule {
   const levels = chain.map((level) => {
     const configured = findTargetDestination(level.spec, rule);
@@ -89,7 +90,7 @@ function buildTargetRules(chain: Chain, { targets, target, compileCached, policy
     const key = { target: target.name, destination };
     const author = chain.find((it) => findTargetDestination(it.spec, key) !== undefined);
     if (author === undefined) return [];
-    // A namespace keeps no secrets from itself.
+    // Overrides within one namespace inherit all secrets.
     const inheritance = resolveInheritance(
       specs,
       key,

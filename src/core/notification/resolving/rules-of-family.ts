@@ -17,7 +17,7 @@ export function buildFamilyRules(family: Family, buildRules: ChainRuleBuilder): 
   return [...buildRules(winning), ...added];
 }
 
-/** One rule for each destination and target of a namespace, apart from any GitRepo. The workspace's own levels come first. */
+/** One rule for each destination and target of a namespace, independent of any GitRepo. The workspace's own levels come first. */
 export function buildWorkspaceRules(family: Family, buildRules: ChainRuleBuilder): readonly Rule[] {
   return dedupeByDestination(groupRulesByOverride(family, buildRules).map((it) => it.rules));
 }
@@ -26,7 +26,7 @@ export function buildWorkspaceRules(family: Family, buildRules: ChainRuleBuilder
 export interface ClusterReceiver {
   /** The override for some GitRepos that has this receiver; "" if the whole workspace has it. It names the streams. */
   readonly override: string;
-  /** Its rules in the targets that ask for clusters, suspended ones included. Never empty. */
+  /** Its rules in the targets that subscribe to cluster events, including suspended ones. Never empty. */
   readonly rules: readonly Rule[];
   /** True for the destination's receiver on the highest level. */
   readonly isFirst: boolean;
@@ -34,7 +34,7 @@ export interface ClusterReceiver {
   readonly getsAll: boolean;
 }
 
-/** No name of a Notification has a "+". */
+/** The name of a Notification cannot contain "+". */
 const aloneSuffix = "+alone";
 
 /**
@@ -72,7 +72,7 @@ export function buildClusterReceivers(
   return [...byDestination.values()];
 }
 
-/** False for an override that only moves the events of GitRepos and bundles. Its program may not expect those of clusters. */
+/** False for an override that only redirects the events of GitRepos and bundles. Its receiver may not expect cluster events. */
 function wantsOwnClusters({ events, levels }: Rule): boolean {
   return [...events].some(isAppEvent) || levels?.at(-1)?.configured?.events !== undefined;
 }

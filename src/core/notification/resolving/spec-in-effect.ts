@@ -19,7 +19,7 @@ import { getValueAtPath } from "../schema/problem.ts";
 import { readSelection, readStages } from "../schema/read-stages.ts";
 import { buildSuspendingOverride, applySuspensions } from "./suspensions.ts";
 
-// This file alone decides which spec of a Notification is in effect: the current one, or the last valid one after an invalid edit.
+// Only this file decides which spec of a Notification is in effect: the current one, or the last valid one after an invalid edit.
 
 /** `status.lastValid`. Only Signalman may write a status, so an editor of Notifications cannot forge it. */
 export interface SavedSpec {
@@ -41,7 +41,7 @@ export interface SpecCandidates {
   readonly uid: string;
   readonly generation: number;
   readonly rawSpec: unknown;
-  /** null if the current spec does not parse. `unparsed` then says why, and what can still be read. */
+  /** null if the current spec does not parse. `unparsed` then has the problems, and the parts that can still be read. */
   readonly current: SpecVersion | null;
   readonly unparsed: (InvalidNotification & { readonly problems: readonly Problem[] }) | null;
   /** The spec that was last in effect: `current` itself if there was no edit since, and null if there was none. */
@@ -49,7 +49,7 @@ export interface SpecCandidates {
 }
 
 export interface EffectiveSpec {
-  /** What the rules are made of; null if there is nothing. */
+  /** The Notification from which the rules are built; null if there is none. */
   readonly notification: Notification | null;
   /** The spec in effect; null if the Notification was never valid. */
   readonly lastValid: SavedSpec | null;
@@ -134,7 +134,7 @@ export function selectEffectiveSpecs<Read extends SpecCandidates>(
   });
 }
 
-/** Returns a function that finds the few others on which a new spec of `own`, or its previous one, can depend. */
+/** Returns a function that finds the few other Notifications on which a new spec of `own`, or its previous one, can depend. */
 function createDependencyFinder(
   chosen: ReadonlyMap<SpecCandidates, SpecVersion | null>,
   invalid: readonly InvalidNotification[],
@@ -180,7 +180,7 @@ function findRejection(
   return breaksInherited ? problems : [];
 }
 
-/** Names take the place of indexes, which change when a list is edited. */
+/** Uses names instead of indexes, which change when a list is edited. */
 function getProblemKey({ code, path }: Problem, { spec }: Notification): string {
   const steps = path.map((step, index) =>
     typeof step === "number" ? getValueAtPath({ spec }, [...path.slice(0, index + 1), "name"]) : step,

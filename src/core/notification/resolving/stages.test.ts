@@ -3,7 +3,7 @@ import { clusterNotification, gitRepo, notification } from "../../../../test/mod
 import { resolveRules } from "./resolve.ts";
 
 const prod = "targets: [{ name: prod, match: { clusterGroup: prod } }]";
-/** The settle time tells whose targets were chosen. */
+/** The settle time shows whose targets were chosen. */
 const spec = (seconds: number, rest = "") =>
   `timing: { settle: ${seconds}s }\ndestinations: [{ name: history, history: {} }]\n${rest}`;
 

@@ -18,7 +18,7 @@ export function selectFinestTargets(chains: readonly Chain[]): TargetSet {
   return finest?.set ?? buildTargetSet([]);
 }
 
-/** The targets of all Notifications that select a GitRepo. Each says something of the stages of its clusters. */
+/** The targets of all Notifications that select a GitRepo. Each of them can determine the stages of its clusters. */
 export interface StageSources {
   /** Equal for equal lists. */
   readonly key: string;
@@ -30,7 +30,7 @@ export function collectStageSources(chains: readonly Chain[]): StageSources {
   const all = sortChains(chains).flatMap((chain) => {
     const isOfTenant = chain.some((it) => !isClusterWide(it) && !isPlatformNamespace(it.identity.namespace));
     const joined = { targets: buildTargetSet(listSpecs(chain)), isOfTenant };
-    // A tenant's override can change a target's `match`, so the platform's own targets count beside it.
+    // A tenant's override can change a target's `match`, so the platform's own targets are listed too.
     return isOfTenant
       ? [{ targets: buildTargetSet(listSpecs(chain.filter(isClusterWide))), isOfTenant: false }, joined]
       : [joined];

@@ -11,7 +11,7 @@ type Specs = readonly LevelSpec[];
 
 /**
  * Joins the targets of all levels. Those of a higher level come first, and the unnamed target is last. If several levels have a
- * target, the lowest `match` wins. A target without a `match` is left out; `problemsOf` in resolve-problems.ts reports it.
+ * target, the lowest `match` wins. A target without a `match` is omitted; `findMergeProblems` in resolve-problems.ts reports it.
  */
 export function buildTargetSet(specs: Specs): TargetSet {
   const names = new Set(specs.flatMap((it) => it.targets ?? []).map((it) => it.name));
@@ -24,7 +24,7 @@ export function buildTargetSet(specs: Specs): TargetSet {
   return { key: JSON.stringify(targets), targets };
 }
 
-/** All clusters together, as without any targets. */
+/** One target for all clusters, as if no targets were configured. */
 export function buildSingleTargetSet(settings: Pick<Target, "timing" | "modified">): TargetSet {
   const targets = [{ name: "", match: null, ...settings }];
   return { key: JSON.stringify(targets), targets };
@@ -46,7 +46,7 @@ interface DestinationKey {
   readonly destination: string;
 }
 
-/** What one spec writes for a destination in a target. */
+/** What one spec configures for a destination in a target. */
 export function findTargetDestination(spec: LevelSpec, { target, destination }: DestinationKey): DestinationSpec | undefined {
   return listTargetDestinations(spec, target).find((it) => it.name === destination);
 }
@@ -56,7 +56,10 @@ export function getMergedDestination(specs: Specs, key: DestinationKey): Destina
   return resolveInheritance(specs, key, "platform")?.merged ?? null;
 }
 
-/** Applies the lower levels to the highest that has the destination; null if none has it. `trust` is that level's in the others. */
+/**
+ * Applies the lower levels to the highest that has the destination; null if none has it. `trust` is how far that level trusts the
+ * lower ones.
+ */
 export function resolveInheritance(specs: Specs, key: DestinationKey, trust: Trust): Inheritance | null {
   const [upper, ...destinations] = specs.flatMap((it) => findTargetDestination(it, key) ?? []);
   if (upper === undefined) return null;
@@ -79,7 +82,7 @@ export function findTargetSpec(spec: LevelSpec, name: string): TargetSpec | unde
   return spec.targets?.find((it) => it.name === name);
 }
 
-/** The places that can set a target's fields. The first wins, so on each level the target comes before the spec. */
+/** The specs and targets that can set a target's fields. The first wins, so on each level the target comes before the spec. */
 export function listTargetLevels(specs: Specs, name: string): readonly (TargetSpec | LevelSpec | undefined)[] {
   return specs.toReversed().flatMap((it) => [findTargetSpec(it, name), it]);
 }

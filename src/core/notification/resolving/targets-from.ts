@@ -7,7 +7,9 @@ import { memoize } from "./lookup.ts";
 /** A Notification after `targetsFrom` is applied, with a problem if that gave no targets. */
 export interface ExpandedNotification {
   readonly notification: Notification;
-  /** The Notification with only the targets that it lists itself, in their written order, so that a problem's path is right. */
+  /**
+   * The Notification with only the targets that it lists itself, in their original order, so that a problem's path is correct.
+   */
   readonly asConfigured: Notification;
   readonly problems: readonly NotificationProblem[];
 }
@@ -15,8 +17,8 @@ export interface ExpandedNotification {
 const expandOnce = memoize<ExpandedNotification>();
 
 /**
- * Applies `targetsFrom`. If that gives no targets, the Notification stays in force without them: to report all clusters together
- * is better than to report nothing.
+ * Applies `targetsFrom`. If that gives no targets, the Notification stays in effect without them: reporting all clusters together
+ * is better than reporting nothing.
  */
 export function applyTargetsFrom(own: Notification, all: readonly Notification[]): ExpandedNotification {
   const { targetsFrom: name } = own.spec;
@@ -34,7 +36,7 @@ export function applyTargetsFrom(own: Notification, all: readonly Notification[]
 
 function inheritTargets(own: Notification, levels: readonly Notification[]): ExpandedNotification {
   const { targetsFrom: name, targets: configured = [] } = own.spec;
-  // A target is copied without `destinations` and `suspend`, which concern only the Notification that wrote them.
+  // A target is copied without `destinations` and `suspend`, which apply only to the Notification that sets them.
   const inherited = mergeTargets(
     levels.flatMap((it) => it.spec.targets ?? []).map(({ destinations: _destinations, suspend: _suspend, ...it }) => it),
   );

@@ -51,7 +51,7 @@ function linesOf(fields: TracedRule["fields"]): readonly string[] {
   });
 }
 
-describe("each field has the place where it was written", () => {
+describe("each field has the location where it is configured", () => {
   test("three levels: the target's address, the Notification's condition, the ClusterNotification's events", () => {
     const { fields, notInherited, suspendedBy } = traced({ upper, lower }, "chat prod");
     expect(linesOf(fields)).toMatchInlineSnapshot(`
@@ -142,7 +142,7 @@ test("a Notification's suspend: false overrides the ClusterNotification", () => 
   expect(traced({ upper: muted, lower: unmuted }, "chat ").suspendedBy).toEqual([]);
 });
 
-test("for any levels, a field's value is found at its traced place", () => {
+test("for any levels, a field's value is found at its traced location", () => {
   const webhook = {
     url: fc.constantFrom("https://a.example", "https://b.example"),
     timeout: fc.constantFrom("1s", "2s"),

@@ -11,7 +11,7 @@ import { findConfiguredHost, getKindField } from "../../destination/host-spec.ts
 
 type Path = readonly (string | number)[];
 
-/** One field of a rule, and where its value was written. */
+/** One field of a rule, and where its value is configured. */
 export interface TracedField {
   /** `webhook.url`, `timing.settle`. */
   readonly field: Path;
@@ -52,7 +52,7 @@ export function traceRule(rule: Rule, notifications: readonly Notification[]): T
   };
 }
 
-/** Where the name of the rule's marks is written; undefined for a default name. */
+/** Where the name of the rule's marks is configured; undefined for a default name. */
 export function findMarkNameOrigin(rule: Rule, levels: Chain): FieldOrigin | undefined {
   const [, name] = Object.entries(rule.config).find(([field]) => nameFields.has(field)) ?? [];
   return listConfiguredFields(levels, rule).find(({ field, value }) => nameFields.has(String(field[2])) && value === name)?.from;
@@ -92,7 +92,7 @@ interface SpecPart extends FieldOrigin {
   readonly configured: LevelSpec;
 }
 
-/** The places that can set a target's fields, the lowest level first. On each level the target comes before the spec. */
+/** The parts that can set a target's fields, the lowest level first. On each level the target comes before the spec. */
 function listSpecParts(levels: Chain, target: string): readonly SpecPart[] {
   return levels.toReversed().flatMap(({ identity: notification, spec }) => {
     const { targets = [] }: LevelSpec = spec;
@@ -105,7 +105,7 @@ function toOrigin({ notification, path }: SpecPart, field: Path): FieldOrigin {
   return { notification, path: [...path, ...field] };
 }
 
-/** Every field of the destination in every place, in the order of `listSpecParts`. */
+/** Every field of the destination in every part, in the order of `listSpecParts`. */
 function listConfiguredFields(levels: Chain, { target, destination }: Rule): readonly ConfiguredField[] {
   return listSpecParts(levels, target).flatMap((part) => listDestinationFields(part, destination));
 }
@@ -142,7 +142,7 @@ function getAtPath(value: unknown, path: Path): unknown {
   return path.reduce<unknown>((it, key) => (it as Readonly<Record<string | number, unknown>> | undefined)?.[key], value);
 }
 
-/** The rule's fields that can be defaults. Empty strings are left out. */
+/** The rule's fields that can be defaults. Empty strings are omitted. */
 function listDefaults({ events, unchanged, order, config, account }: Rule): readonly TracedField[] {
   const byDefault = (field: Path, value: unknown): TracedField => ({ field, value, from: null });
   const common = [
@@ -161,7 +161,7 @@ function listDefaults({ events, unchanged, order, config, account }: Rule): read
   return [...common, ...webhook.map(([name, value]) => byDefault(["webhook", name], value))];
 }
 
-/** How the clusters of the rule's target are found and judged. */
+/** The fields that select and evaluate the clusters of the rule's target. */
 function traceTargetFields(rule: Rule, levels: Chain): readonly TracedField[] {
   const { target, targets } = rule;
   const resolved = targets.targets.find((it) => it.name === target);
@@ -180,7 +180,10 @@ function traceTargetFields(rule: Rule, levels: Chain): readonly TracedField[] {
   });
 }
 
-/** The places whose `suspend` mutes the rule. Among the specs, and again among the targets, the first that sets it decides. */
+/**
+ * The origins of each `suspend` that mutes the rule. Among the specs, and again among the targets, the first that sets it
+ * decides.
+ */
 function findSuspensions(fields: readonly ConfiguredField[], { target }: Rule, levels: Chain): readonly FieldOrigin[] {
   const setting = listSpecParts(levels, target).filter((it) => it.configured.suspend !== undefined);
   const deciding = [setting.find((it) => it.path.length === 1), setting.find((it) => it.path.length > 1)];

@@ -9,12 +9,12 @@ import type { Problem } from "../rule.ts";
 import type { Notification } from "../schema/notification.ts";
 import { listConditions } from "./unknown-targets.ts";
 
-/** The stages that a Notification's filters can meet. */
+/** The stages that a Notification's filters can encounter. */
 export interface KnownStages {
   readonly stages: readonly Stage[];
   /** False if the apps may have further stages, as when only files are read. Only a near miss is a problem then. */
   readonly isComplete: boolean;
-  /** False for a stage that the message must not name, because it is a tenant's. By default all are named. */
+  /** False for a stage that the message must not mention, because it is a tenant's. By default all may be mentioned. */
   readonly mayDisclose?: (stage: string) => boolean;
 }
 
@@ -25,7 +25,7 @@ interface StageComparison {
   readonly texts: readonly ComparedText[];
 }
 
-/** A cache, because each report on a Notification asks again. */
+/** Cached, because each status update of a Notification needs them again. */
 const comparisonCache = new WeakMap<Notification, readonly StageComparison[]>();
 
 function findStageComparisons(own: Notification): readonly StageComparison[] {
@@ -45,7 +45,7 @@ export function comparesStage(own: Notification): boolean {
   return findStageComparisons(own).length > 0;
 }
 
-/** The stages that the targets of these Notifications name. Files show no others. */
+/** The stages of these Notifications' targets. No other stages can be determined from files. */
 export function collectStagesInFiles(all: readonly Notification[]): KnownStages {
   const names = all.flatMap((it) => it.spec.targets ?? []).map((it) => it.name);
   return { stages: listDistinctStages(names.map((target) => resolveStage({ target }))), isComplete: false };
@@ -53,7 +53,7 @@ export function collectStagesInFiles(all: readonly Notification[]): KnownStages 
 
 /**
  * Finds each name that a `when` compares with `stage`, if no app has it or the filter misses another spelling of it. These are
- * warnings: the Notification stays in force.
+ * warnings: the Notification stays in effect.
  */
 export function findUnknownStages(own: Notification, known: KnownStages): readonly Problem[] {
   return findStageComparisons(own).flatMap((comparison) =>
@@ -65,7 +65,7 @@ export function findUnknownStages(own: Notification, known: KnownStages): readon
   );
 }
 
-/** "" if there is nothing to say. */
+/** Returns "" if there is no warning. */
 function describeUnknownStage(
   text: string,
   comparison: StageComparison,
@@ -90,7 +90,7 @@ function describeUnknownStage(
   return `stage might never equal ${quotePrintable(text)}: ${reason}. ${suggestion === null ? "" : `Did you mean "${suggestion}"? `}${remedy}${existing}`;
 }
 
-/** True if the stage is `text` in another spelling or with a region, and the filter tells the two apart. */
+/** True if the stage is `text` in another spelling or with a region, and the filter treats the two differently. */
 function isMissed(stage: Stage, text: string, { condition, texts }: StageComparison): boolean {
   const [textWords, stageWords] = [normalizeNameWords(text), normalizeNameWords(stage.name)];
   if (textWords.length === 0 || !textWords.every((it) => stageWords.includes(it)) || texts.some((it) => it.text === stage.name))

@@ -29,7 +29,7 @@ test.each([
   expect(unknown([notification(pager(when) + targets("dev", "prod"))])).toEqual(expected);
 });
 
-test("the warning has the place, the name, the allowed names and the remedy", () => {
+test("the warning has the location, the name, the allowed names and the remedy", () => {
   expect(
     warnings([notification(pager('target.name == "Prod"') + targets("dev", "prod")), notification(pager(), { name: "b" })]),
   ).toEqual([
@@ -38,7 +38,7 @@ test("the warning has the place, the name, the allowed names and the remedy", ()
   ]);
 });
 
-test("a target's destinations and a follow-up's requests are looked at too", () => {
+test("a target's destinations and a follow-up's requests are checked too", () => {
   const followUp = `remember: { id: answer.id }, followUp: { requests: [{ when: 'target.name == "qa"' }] }`;
   const own = notification(
     `destinations: [{ name: chat, webhook: { url: "https://x.example", ${followUp} } }]
@@ -75,7 +75,7 @@ test.each([
   expect(unknown(all)).toEqual(expected);
 });
 
-test("nothing is said while a Notification that may have the target is invalid", () => {
+test("there is no warning while a Notification that may have the target is invalid", () => {
   const above = (name: string) => [{ kind: "ClusterNotification", namespace: "", name }] as const;
   expect(unknown([notification(pager())], above("deployments"))).toEqual([]);
   expect(unknown([taking, stages("dev")], above("stages"))).toEqual([]);

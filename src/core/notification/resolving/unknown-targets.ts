@@ -19,7 +19,7 @@ export interface WarningContext {
 
 /**
  * Finds each name that a `when` compares with `target.name`, and that no target has. These are warnings: the Notification stays
- * in force. There are none while some of its targets cannot be read.
+ * in effect. There are none while some of its targets cannot be read.
  */
 export function findUnknownTargets(own: Notification, context: WarningContext): readonly Problem[] {
   const compared = compareOnce([own], () => findTargetComparisons(own));

@@ -15,21 +15,23 @@ import { memoize } from "./lookup.ts";
 import { findSelfReference } from "./override-problems.ts";
 import { getDestinationPreset } from "../schema/apply-preset.ts";
 
-/** The likely mistakes of a Notification that the Notifications alone show. They are warnings, and change no rule. */
+/**
+ * The likely mistakes of a Notification that can be detected from the Notifications alone. They are warnings, and change no rule.
+ */
 export function findNotificationWarnings(own: Notification, context: WarningContext): readonly Problem[] {
   const above = listSpecs(findLevelsAbove(own, context.valid));
   const problems = checkOnce([own, ...above], () => [...checkValues(own), ...checkDestinations(own, above)]);
   return [...findSelfReference(own, context), ...findUnknownTargets(own, context), ...problems];
 }
 
-/** A change of any Notification asks again about all, and each filter is compiled and tried. */
+/** Memoized, because a change to any Notification rechecks all of them, and each filter is compiled and evaluated. */
 const checkOnce = memoize<readonly Problem[]>();
 
 function checkValues(own: Notification): readonly Problem[] {
   return listConditions(own).flatMap(({ when, path }) => prefixPaths(path, findImpossibleValues(when)));
 }
 
-/** Each written destination is judged as it is after the merge of the levels. */
+/** Each configured destination is checked after the levels are merged. */
 function checkDestinations(own: Notification, above: readonly LevelSpec[]): readonly Problem[] {
   const specs: readonly LevelSpec[] = [...above, own.spec];
   return listSpecDestinations(own.spec).flatMap(({ configured, target, path }) => {
@@ -62,7 +64,7 @@ function checkPager({ spec: { targets = [] } }: Notification, merged: Destinatio
   return [{ code: "TargetsDoNotFilter", message }];
 }
 
-/** Inherited `mentions` are left out, because a tenant who reads this warning may not read them. */
+/** Inherited `mentions` are omitted, because a tenant who reads this warning may not be allowed to see them. */
 function checkPreset({ webhook }: DestinationSpec, merged: DestinationSpec): readonly FieldError[] {
   return webhook === undefined
     ? []

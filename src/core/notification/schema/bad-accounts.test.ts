@@ -2,13 +2,13 @@ import { expect, test } from "vitest";
 import { badAccounts } from "../../../../test/modules/notifications/bad-accounts.ts";
 import { toldOf } from "../../../../test/modules/notifications/told-of.ts";
 
-test("Forgejo is pointed to Gitea", () => {
+test("the error for Forgejo suggests Gitea", () => {
   expect(toldOf(badAccounts["an account without credentials"]!.replace("github", "forgejo"))).toContain(
     `Unknown field "forgejo". Forgejo implements the Gitea API: use "gitea".`,
   );
 });
 
-test("the error for every bad account says where, what was found, what is allowed and what to do", () => {
+test("the error for every bad account has the location, the value, the allowed values and the remedy", () => {
   const reported = Object.entries(badAccounts).map(([title, yaml]) => `# ${title}\n${toldOf(yaml)}`);
   expect(reported.join("\n\n")).toMatchInlineSnapshot(`
     "# an account without credentials

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { badFollowUps } from "../../../../test/modules/notifications/bad-webhooks.ts";
 import { toldOf } from "../../../../test/modules/notifications/told-of.ts";
 
-test("the error for every bad remember and followUp says where, what was found and what to do", () => {
+test("the error for every bad remember and followUp has the location, the value and the remedy", () => {
   const reported = Object.entries(badFollowUps).map(([title, yaml]) => `# ${title}\n${toldOf(yaml)}`);
   expect(
     reported

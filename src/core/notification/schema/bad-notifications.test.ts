@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { badNotifications } from "../../../../test/modules/notifications/bad-notifications.ts";
 import { toldOf } from "../../../../test/modules/notifications/told-of.ts";
 
-test("the error for every bad Notification says where, what was found, what is allowed and what to do", () => {
+test("the error for every bad Notification has the location, the value, the allowed values and the remedy", () => {
   const reported = Object.entries(badNotifications).map(([title, yaml]) => `# ${title}\n${toldOf(yaml)}`);
   expect(reported.join("\n\n")).toMatchInlineSnapshot(`
     "# a list instead of an object

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { badWebhooks } from "../../../../test/modules/notifications/bad-webhooks.ts";
 import { toldOf } from "../../../../test/modules/notifications/told-of.ts";
 
-test("the error for every bad webhook says where, what was found, what is allowed and what to do", () => {
+test("the error for every bad webhook has the location, the value, the allowed values and the remedy", () => {
   const reported = Object.entries(badWebhooks).map(([title, yaml]) => `# ${title}\n${toldOf(yaml)}`);
   expect(reported.join("\n\n")).toMatchInlineSnapshot(`
     "# a webhook that is its address

@@ -23,10 +23,10 @@ export function isClusterEvent(event: EventType): boolean {
   return clusterEvents.some((it) => it === event);
 }
 
-/** Events that say whether Fleet can read a GitRepo's repository. */
+/** Events that report whether Fleet can read a GitRepo's repository. */
 export const pollingEvents = ["GitRepoUnreadable", "GitRepoReadable"] as const satisfies readonly EventType[];
 
-/** Events that say whether Fleet follows the head of a GitRepo's branch. */
+/** Events that report whether Fleet follows the head of a GitRepo's branch. */
 export const behindEvents = ["GitRepoBehind", "GitRepoCaughtUp"] as const satisfies readonly EventType[];
 
 /** The default for a destination's `events`. */
@@ -39,7 +39,7 @@ export const defaultEvents = {
 export function getDestinationEvents(destination: DestinationSpec): readonly EventType[] {
   const preset = getDestinationPreset(destination);
   const given = destination.events ?? (hasAppOnlyTemplates(destination) ? preset?.events.filter(isAppEvent) : preset?.events);
-  // An alert that nothing ends would stay open for ever, and hide the next one.
+  // An alert that is never resolved would stay open forever, and hide the next one.
   if (given !== undefined && preset?.when !== undefined)
     return [...new Set([...given, ...listProblemEvents((it) => it.pages && given.includes(it.begins))])];
   if (given !== undefined) return given;
@@ -48,7 +48,7 @@ export function getDestinationEvents(destination: DestinationSpec): readonly Eve
   return hostKinds[buildHostConfig(destination).type].onByDefault;
 }
 
-/** True if the user's templates would make nonsense of an event without an app or a GitRepo, such as the channel "#team-". */
+/** True if the user's templates would render nonsense for an event without an app or a GitRepo, such as the channel "#team-". */
 function hasAppOnlyTemplates({ webhook: { body, url, channel, headers, query } = {} }: DestinationSpec): boolean {
   const route = JSON.stringify([url, channel, headers, query]);
   const hasFallback = route.includes("#if ");

@@ -65,7 +65,7 @@ const common = {
   suspend: z.boolean().optional().describe("Mutes this destination. Default: false."),
 };
 
-/** The fields that `overridable` can list. An account's fields are left out: a tenant that changes one needs its own account. */
+/** The fields that `overridable` can list. An account's fields are excluded: a tenant that changes one needs its own account. */
 const overridableFields = [
   ...webhookFieldNames.map((it) => `webhook.${it}`),
   ...hostNames.flatMap((host) =>

@@ -2,7 +2,10 @@ import type { EventType } from "../rule.ts";
 import type { WebhookSpec } from "./webhook-schema.ts";
 import type { HostSpecs } from "../../destination/host-spec.ts";
 
-/** One entry of `spec.destinations`, of either kind, as written. Absent fields come from the level above or are defaults. */
+/**
+ * One entry of `spec.destinations` of a Notification or ClusterNotification. Absent fields come from the level above or are
+ * defaults.
+ */
 export interface DestinationSpec extends HostSpecs {
   readonly name: string;
   readonly events?: readonly EventType[] | undefined;

@@ -10,7 +10,7 @@ import type { DestinationSpec } from "./destination-spec.ts";
 
 export interface MergedDestination {
   readonly configured: DestinationSpec;
-  /** The merge of all levels, at the place where it is written. */
+  /** The merge of all levels, in the spec or target that contains `configured`. */
   readonly merged: DestinationSpec;
   /** The merge in each target that builds on `configured`. It is empty for a target's own entry. */
   readonly inTargets: readonly DestinationSpec[];
@@ -37,9 +37,9 @@ function checkFilter({ configured, merged, inTargets }: MergedDestination): read
   const presetFilter = getDestinationPreset(merged)?.when;
   const webhookEvents = presetFilter === undefined ? eventTypes : appEvents;
   const events = getDestinationEvents(merged);
-  // A preset for alerts takes its other events only to end an alert, and no filter keeps it from that.
+  // A preset for alerts uses its other events only to resolve an alert, which no filter prevents.
   const passing = listPassingEvents(presetFilter, events, { endsFailure: false });
-  // Nobody has asked for a preset's other events, so a filter about apps may leave them out (message/rule-filter.ts).
+  // The user did not list a preset's other events, so a filter about apps may exclude them (message/rule-filter.ts).
   const isOfApps = merged.events === undefined && getDestinationPreset(merged) !== undefined;
   const subscribed = isOfApps ? passing.filter(isAppEvent) : passing;
   const filtered = { events: subscribed, intended, allowed: webhook === undefined ? hostEvents : webhookEvents };

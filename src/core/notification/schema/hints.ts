@@ -7,7 +7,7 @@ export function looksLikeText(body: string): boolean {
   return !/\{\s*"/.test(body);
 }
 
-/** Shows the target for a stage. `stage` is what the user wrote in place of its name, and may be anything. */
+/** Shows how to define a target for a stage. `stage` is what the user gave as the stage's name, and may be any value. */
 export function formatStageHint(stage: unknown): string {
   const name = quotePrintable(typeof stage === "string" ? stage : "production");
   return (

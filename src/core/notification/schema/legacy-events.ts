@@ -2,13 +2,13 @@ type Fields = Readonly<Record<string, unknown>>;
 type Path = readonly (string | number)[];
 
 /**
- * `on` is the former name of `events`, and still works. kubectl and the API server read YAML 1.1, in which a bare `on` means
+ * `on` is the legacy name of `events`, and still works. kubectl and the API server read YAML 1.1, in which a bare `on` means
  * true: `on: [GitRepoReady]` is stored as `"true": [GitRepoReady]`. So the CRDs accept all three names. Code after
  * `renameLegacyEvents` sees only `events`.
  */
 export const legacyEventsNames = ["on", "true"] as const;
 
-/** Renames each former name to `events`; returns `raw` itself if it has none. If both names are set, the schema refuses it. */
+/** Renames each legacy name to `events`; returns `raw` itself if it has none. If both names are set, the schema rejects it. */
 export function renameLegacyEvents(raw: Fields): Fields {
   const spec = raw["spec"];
   if (findLegacyEventsPaths(raw).length === 0 || !isRecord(spec)) return raw;
@@ -19,7 +19,7 @@ export function renameLegacyEvents(raw: Fields): Fields {
   return { ...raw, spec: { ...renameInDestinations(spec), ...renamed } };
 }
 
-/** The paths at which an object uses a former name of `events`: `spec.destinations[0].on`. */
+/** The paths at which an object uses a legacy name of `events`: `spec.destinations[0].on`. */
 export function findLegacyEventsPaths({ spec }: Fields): readonly Path[] {
   if (!isRecord(spec)) return [];
   const targets: readonly unknown[] = Array.isArray(spec["targets"]) ? spec["targets"] : [];
@@ -57,7 +57,7 @@ function renameInDestination(destination: unknown): unknown {
   return { ...rest, events };
 }
 
-/** The former name that a destination has in place of `events`. */
+/** The legacy name that a destination has instead of `events`. */
 function findLegacyName(destination: unknown): string | null {
   if (!isRecord(destination) || Object.hasOwn(destination, "events")) return null;
   return legacyEventsNames.find((it) => Object.hasOwn(destination, it)) ?? null;

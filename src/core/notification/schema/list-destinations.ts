@@ -9,7 +9,7 @@ interface LocatedDestination {
   readonly path: Problem["path"];
 }
 
-/** Each destination as it is written, with its place in the Notification. */
+/** Each configured destination, with its target and its path in the Notification. */
 export function listSpecDestinations(spec: LevelSpec): readonly LocatedDestination[] {
   const owners = [
     { name: "", destinations: spec.destinations, path: ["spec"] },

@@ -5,7 +5,7 @@ import { addValidation } from "../../fields/shared-schemas.ts";
 const percentage = "^[0-9]{1,2}%$";
 const allowed = 'a non-negative integer or a percentage from "0%" to "99%"';
 
-/** A number or a percentage, as Fleet's `maxUnavailable` is. A union has no form in a CRD, so `validate` checks the type too. */
+/** A number or a percentage, like Fleet's `maxUnavailable`. A CRD cannot express a union, so `validate` checks the type too. */
 export const maxOfflineSchema = addValidation(z.unknown() as z.ZodType<number | string>, {
   validate: (value) => {
     const isValid = typeof value === "string" ? new RegExp(percentage).test(value) : Number.isSafeInteger(value) && value >= 0;

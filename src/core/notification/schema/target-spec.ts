@@ -4,7 +4,7 @@ import type { DestinationSpec } from "./destination-spec.ts";
 
 export type TimingSpec = NonNullable<Notification["spec"]["timing"]>;
 
-/** The settings for judging clusters that a spec of either kind, or one of its targets, may have. */
+/** The settings for evaluating clusters that a spec, or one of its targets, may have. */
 interface EvaluationSpec {
   readonly suspend?: boolean | undefined;
   readonly timing?: TimingSpec | undefined;
@@ -12,14 +12,14 @@ interface EvaluationSpec {
   readonly maxOffline?: number | string | undefined;
 }
 
-/** One entry of `spec.targets`, of either kind, as it is written. */
+/** One entry of `spec.targets` of a Notification or ClusterNotification. */
 export interface TargetSpec extends EvaluationSpec {
   readonly name: string;
   readonly match?: ClusterMatch | undefined;
   readonly destinations?: readonly DestinationSpec[] | undefined;
 }
 
-/** The part of a `spec`, of either kind, that becomes rules. */
+/** The part of a Notification's or ClusterNotification's `spec` that becomes rules. */
 export interface LevelSpec extends EvaluationSpec {
   readonly destinations?: readonly DestinationSpec[] | undefined;
   readonly targets?: readonly TargetSpec[] | undefined;

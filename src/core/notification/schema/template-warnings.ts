@@ -42,7 +42,10 @@ const presetSources = new Set(
   Object.values(presets).flatMap(({ webhook }) => listTemplates({ name: "", webhook }).map((it) => it.source)),
 );
 
-/** Finds what the written templates will never fill in. `merges` are the complete destinations that build on `written`. */
+/**
+ * Finds the values that the configured templates will never fill in. `merges` are the complete destinations that build on
+ * `configured`.
+ */
 export function findTemplateWarnings(configured: DestinationSpec, merges: readonly DestinationSpec[]): readonly FieldError[] {
   return listTemplates(configured).flatMap((template) => {
     const { path, source } = template;
@@ -88,7 +91,7 @@ function listTemplates(destination: DestinationSpec): readonly LocatedTemplate[]
   ];
 }
 
-/** Names each field that none of the events has, at its first use. */
+/** Reports each field that none of the events has, at its first use. */
 function findEmptyFields({ source, shape }: LocatedTemplate, events: readonly EventType[]): readonly TemplateProblem[] {
   const absent = partialFields.filter((it) => !it.events.some((type) => events.includes(type)));
   const fields = new Map(

@@ -8,7 +8,7 @@ const deadlineMaxMs = 604_800_000;
 /** A deadline below this is over before Fleet has polled once. */
 const notReadyDeadlineMinMs = 1_000;
 
-/** The durations for judging a rollout and for waiting for the order of commits. All are optional: see `timingDefaults`. */
+/** The durations for evaluating a rollout and for waiting for the order of commits. All are optional: see `timingDefaults`. */
 export const timingSchema = z
   .strictObject({
     settle: createDurationSchema({ minMs: 0, maxMs: settleMaxMs }).describe(

@@ -41,7 +41,6 @@ export function validateSharedComments({ destinations = [], targets = [] }: Dest
   });
 }
 
-/** The field as JSON, for comparing. */
 function serializeField(destination: DestinationSpec, field: SharedField): string | undefined {
   const spec = findConfiguredHost(destination)?.spec;
   return JSON.stringify(field === "body" ? spec?.pullRequestComment?.body : spec?.[field]);

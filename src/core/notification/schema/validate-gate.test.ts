@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { validateMergedDestination } from "./validate-merged.ts";
 
-test("a gate refuses every setting that could leave a false success, and an ordinary status none of them", () => {
+test("a gate rejects every setting that could leave a false success, and an ordinary status none of them", () => {
   const refused = (gate: { healthyFor?: string }) =>
     validateMergedDestination({
       name: "gate",

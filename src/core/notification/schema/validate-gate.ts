@@ -2,7 +2,7 @@ import type { FieldError } from "../../fields/shared-schemas.ts";
 import type { DestinationSpec } from "./destination-spec.ts";
 import type { ConfiguredHost } from "../../destination/host-spec.ts";
 
-/** Refuses the settings with which a gate could show a success that a commit has not earned, or has lost. */
+/** Rejects the settings with which a gate could show a success that is premature or no longer true. */
 export function validateGate({ events, when, unchanged, order }: DestinationSpec, host: ConfiguredHost): readonly FieldError[] {
   const { healthyFor, unreadyGrace, group, pullRequestHeads, description } = host.spec.commitStatus ?? {};
   if (healthyFor === undefined) {

@@ -1,7 +1,7 @@
 import type { CelRule, FieldError } from "../../fields/shared-schemas.ts";
 import type { DestinationSpec } from "./destination-spec.ts";
 
-/** These fields leave messages out. A history that lacks messages would say that an old commit still runs. */
+/** These fields drop messages. A history with missing messages would show that an old commit still runs. */
 const filters = ["events", "when", "unchanged", "order"] as const;
 
 export function validateHistoryDestination(destination: DestinationSpec): FieldError[] {

@@ -14,9 +14,9 @@ import { hostNames } from "../../destination/hosts.ts";
 import { validateAccount } from "../../destination/host-schema.ts";
 
 interface MergeOrigin {
-  /** The destination as one level wrote it, if `destination` is the merge of all levels. */
+  /** The destination as one level configures it, if `destination` is the merge of all levels. */
   readonly configured?: DestinationSpec;
-  /** The last sentence of the complaint. It names the level that could have given the missing field. */
+  /** The last sentence of the error message. It names the level that could have provided the missing field. */
   readonly remedy?: string;
 }
 
@@ -58,7 +58,7 @@ export function validateMergedDestination(destination: DestinationSpec, origin: 
   return [...errors, ...findUnusedFields(configured.webhook ?? {})];
 }
 
-/** Refuses `gitRepo.name` in a group's context, because all GitRepos of the group share one status. */
+/** Rejects `gitRepo.name` in a group's context, because all GitRepos of the group share one status. */
 function validateGroupContext({ name, spec }: ConfiguredHost): readonly FieldError[] {
   const { group, context = "" } = spec.commitStatus ?? {};
   if (group !== "repository" || context === "" || !dependsOnGitRepoName(context)) return [];

@@ -7,7 +7,10 @@ import type { WebhookSpec } from "./webhook-schema.ts";
 import { getDestinationPreset } from "./apply-preset.ts";
 import type { DestinationSpec } from "./destination-spec.ts";
 
-/** Finds what a destination's preset needs and lacks, and what it cannot use. The destination is the merge of all levels. */
+/**
+ * Finds the fields that a destination's preset requires but are missing, and those that it cannot use. The destination is the
+ * merge of all levels.
+ */
 export function validatePreset(destination: DestinationSpec): readonly FieldError[] {
   const { webhook } = destination;
   const preset = getDestinationPreset(destination);
@@ -24,7 +27,7 @@ export function validatePreset(destination: DestinationSpec): readonly FieldErro
   ];
 }
 
-/** Finds what a preset takes, but what will hardly do what was meant. These are warnings. */
+/** Finds settings that a preset accepts, but that are unlikely to do what the user intended. */
 export function findPresetWarnings(destination: DestinationSpec): readonly FieldError[] {
   const { webhook } = destination;
   const preset = getDestinationPreset(destination);
@@ -32,7 +35,10 @@ export function findPresetWarnings(destination: DestinationSpec): readonly Field
   return [...findAuthWarnings(webhook, preset), ...findMentionWarnings(webhook, preset)];
 }
 
-/** A URL in a Secret may be the credential by mistake. A written one may be the service's own, as for another region. */
+/**
+ * A Secret that is referenced as the URL may by mistake hold the credential. A literal URL may be the service's own, for example
+ * for another region.
+ */
 function findAuthWarnings(webhook: WebhookSpec, preset: Preset): readonly FieldError[] {
   const getDomain = (url = "") => URL.parse(url)?.hostname.split(".").slice(-2).join(".");
   const isOfService = webhook.url !== undefined && getDomain(webhook.url) === getDomain(preset.webhook.url);
@@ -65,7 +71,7 @@ function validateMentionGroup({ preset: name, mentionGroup }: WebhookSpec, { gro
   ];
 }
 
-/** Complains of missing `auth`, if the preset has the URL of its service. */
+/** Reports missing `auth`, if the preset has the URL of its service. */
 function validateAuth({ preset: name, auth = {} }: WebhookSpec, preset: Preset): readonly FieldError[] {
   if (preset.webhook.url === undefined) return [];
   return Object.entries(preset.example.auth ?? {}).flatMap(([kind, { secretRef }]): FieldError[] => {
@@ -90,8 +96,8 @@ function validateChannel({ preset: name, channel }: WebhookSpec, { example }: Pr
 }
 
 /**
- * Allows only app events and its own in a preset for alerts. Such a preset filters and identifies alerts by fields that only these
- * have, so other events would be lost, or would share one key.
+ * A preset for alerts allows only app events and its own events. Such a preset filters and identifies alerts by fields that only
+ * these have, so other events would be lost, or would share one key.
  */
 function validateEvents({ events = [], webhook }: DestinationSpec, preset: Preset): readonly FieldError[] {
   if (preset.when === undefined) return [];

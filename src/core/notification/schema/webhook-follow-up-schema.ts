@@ -112,7 +112,9 @@ export const followUpSchema = z
   })
   .describe("Requests for later messages, for example to edit or reply to the first message. Requires remember.");
 
-/** Refuses `remember` with GET or HEAD. A Notification's author could otherwise read from servers that only Signalman reaches. */
+/**
+ * Rejects `remember` with GET or HEAD. A Notification's author could otherwise read from servers that only Signalman can reach.
+ */
 export function validateRememberMethod(method: WebhookMethod): readonly FieldError[] {
   if (methodHasBody(method)) return [];
   const message = `${method} requests cannot have follow-ups. Set method: POST, or remove remember and followUp.`;

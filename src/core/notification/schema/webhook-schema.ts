@@ -100,7 +100,7 @@ const createFields = (secret: SecretSchema) => ({
 
 const createPartialSchema = (secret: SecretSchema) => z.strictObject(createFields(secret)).partial();
 
-/** `spec.destinations[].webhook` as written. Absent fields come from the level above or are defaults. */
+/** `spec.destinations[].webhook`. Absent fields come from the level above or are defaults. */
 export type WebhookSpec = z.output<ReturnType<typeof createPartialSchema>>;
 
 export const webhookFieldNames = Object.keys(createFields(secretSchema));
@@ -203,7 +203,7 @@ function validateBodyTemplate({
   return [{ ...first, message: `${first.message.replace(/\.?$/, ".")} ${plainTextHint}` }, ...others];
 }
 
-/** Checks `remember` and `followUp` against each other and against their webhook. They are always written at one level. */
+/** Checks `remember` and `followUp` against each other and against their webhook. They are always set on the same level. */
 function validateFollowUp(webhook: WebhookSpec): readonly FieldError[] {
   const { remember, followUp, method = "POST" } = webhook;
   if (followUp === undefined) {
@@ -263,7 +263,7 @@ const cel: readonly CelRule[] = [
   },
 ];
 
-/** A webhook as a Notification may write it: every field may come from a higher level. */
+/** The schema of a webhook in a Notification. Every field is optional, because it may come from a higher level. */
 export function createWebhookSchema(secret: SecretSchema) {
   return addValidation(createPartialSchema(secret), { validate: validateCombination, cel }).describe(
     "Sends an HTTP request to any receiver.",

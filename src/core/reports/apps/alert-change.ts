@@ -12,14 +12,13 @@ import { areChangedClustersHealthy, getEntryHealthySinceMs } from "../../pull-re
 import { computeExtent, hasFailureWorsened, shrinkExtent } from "../../app/extent.ts";
 
 /**
- * The difference between the alert that the receiver has open (the rows) and the one that should be open (the columns).
- *
- * - open: AppFailed. Its `harm` lets a pager leave edits out.
- * - escalate: AppFailed under a key of its own, so that the alert of the edit does not hide the outage (alert-keys.ts).
- * - keep: AppFailed again if a further change has failed, if a new version still fails, or if the failure is worse
- *   (app/extent.ts). Otherwise nothing.
- * - ease: the outage ends. The edit that is left opens its alert in the next pass.
- * - end: the app was seen healthy. If it has new content, its success ends the alert; otherwise AppRecovered does.
+ * The transition from the alert that the receiver has open (the rows) to the one that should be open (the columns).
+ * - open: AppFailed. Its `harm` lets a pager ignore manual edits.
+ * - escalate: AppFailed under a separate key, so that the alert of the edit does not hide the outage (alert-keys.ts).
+ * - keep: AppFailed again if another change has failed, if a new version still fails, or if the failure is worse (app/extent.ts).
+ *   Otherwise nothing.
+ * - ease: the outage is resolved. The remaining edit opens its alert in the next evaluation.
+ * - end: the app was observed healthy. If it has new content, its success resolves the alert; otherwise AppRecovered does.
  */
 const steps = {
   none: { none: "nothing", edited: "open", down: "open" },
@@ -35,11 +34,11 @@ export interface AlertStep {
 type Level = keyof typeof steps;
 
 export function computeAlertStep({ bundle, health, reported }: ComparedApp, { appRecords, timer }: AppReportContext): AlertStep {
-  // An earlier version stored no `harm`. Such a record gets the present harm, so that an upgrade repeats no alert.
+  // An earlier release stored no `harm`. Such a record gets the current severity, so that an upgrade does not repeat an alert.
   const { harm = health.kind === "failed" ? health.harm : "down", clusters, isUnreported = false } = reported?.failure ?? {};
   const open = reported?.failure && { harm, clusters };
   const due = computeDesiredAlert(open, { bundle, health, settleMs: appRecords.rule.timing.settleMs, timer });
-  // A failure that the rule has filtered out counts as new in each pass, because the rule may accept it later.
+  // A failure that the rule has filtered out counts as new in each evaluation, because the rule may accept it later.
   const step = steps[isUnreported && due !== undefined ? "none" : getAlertLevel(open)][getAlertLevel(due)];
   return { step, due };
 }
@@ -49,7 +48,7 @@ function getAlertLevel(alert: Alert | undefined): Level {
   return alert.harm === "edited" ? "edited" : "down";
 }
 
-/** The change that takes the step; undefined if the step needs no message. */
+/** The change that reports the step; undefined if the step needs no message. */
 export function detectAlertChange(
   compared: ComparedApp,
   { step, due }: AlertStep,
@@ -68,7 +67,7 @@ export function detectAlertChange(
     return undefined;
   const change = buildFailureChange(compared, { health, due }, context);
   if (step !== "keep" || isRepeated) return change;
-  // When a further cluster breaks, the apps of a shared alert reach their deadlines one after the other.
+  // When another cluster breaks, the apps of a shared alert reach their deadlines one after the other.
   const isShared =
     before !== undefined &&
     listUnsettledRecords(context.appRecords, before.stream).some((it) => it.identity.bundle !== before.record.identity.bundle);
@@ -84,11 +83,11 @@ function buildRecoveryChange(compared: ComparedApp, step: "end" | "ease", contex
   const change = explainRecovery(newAppChange("AppRecovered", compared, context), compared, context);
   const after = { ...change.after, failure: undefined };
   if (step === "ease") {
-    // Nothing in Fleet may change soon, so the next pass is asked for here.
+    // Fleet's objects may not change again soon, so schedule the next evaluation here.
     context.timer.hasPassed(context.timer.now + 1_000);
     return { ...change, after, cause: "edited", details: { isStillEdited: true } };
   }
-  // If only the confirmation of the commit is missing, one message can say that the fix is deployed.
+  // If only the confirmation of the commit is missing, waiting lets one message report that the fix is deployed.
   const isNearlyReady = bundle.phase === "deploying" && bundle.clusters().every((it) => it.okMs !== Infinity);
   return { ...change, after, timing: isNearlyReady ? "early" : "due" };
 }
@@ -97,13 +96,16 @@ function hasOtherContent({ bundle, reported }: ComparedApp): boolean {
   return compareContentWith(reported?.failure?.stamp ?? "", bundle) !== "none";
 }
 
-/** True while a failed app is in the grace period of a further change, which has not ended its trouble so far. */
+/** True while a failed app is in the grace period of a newer change, which has not fixed its problem so far. */
 export function mayFailAgain(compared: ComparedApp): boolean {
   const { bundle, health } = compared;
   return health.kind === "deploying" && bundle.problem !== undefined && hasOtherContent(compared);
 }
 
-/** A change that leaves both the version and the error as they were is no update: its comment says that the failure is older. */
+/**
+ * A change that leaves both the version and the error unchanged is not an update: its comment shows that the failure is
+ * pre-existing.
+ */
 function hasFailedAgain(compared: ComparedApp, health: FailedHealth, context: AppReportContext): boolean {
   const { bundle, reported } = compared;
   const hasOtherVersion = () => bundle.changedBy !== "" && reported?.failure?.versions !== hashVersions(bundle, context);
@@ -115,7 +117,7 @@ function isCausedByLastChange({ changedBy }: TargetBundle, { verdict: { failure 
   return failure?.standingSinceMs === undefined || failure.causeCommit === changedBy;
 }
 
-/** The app's landings of this rollout, if they have only touched clusters on which the app is well; otherwise none. */
+/** The app's landings of this rollout, if they only affect clusters on which the app is healthy; otherwise none. */
 function findUnrelatedChanges({ bundle }: ComparedApp, { getEntries, rollout }: AppReportContext): readonly Entry[] {
   const entries = getEntries(bundle.facts.name).filter(({ state }) => state.status === "open" || state.ms >= rollout.startedMs);
   return entries.every((it) => areChangedClustersHealthy(it, bundle)) ? entries : [];
@@ -129,7 +131,8 @@ export function buildFailureChange(
   const { bundle, reported, isNew } = compared;
   const { verdict } = health;
   const [change, isAgain] = [newAppChange("AppFailed", compared, context), hasOtherContent(compared)];
-  // Fleet shows no content while its Job fails. Without a stamp, the next change would be taken for the content that has failed.
+  // Fleet shows no content while its Job fails. Without a fingerprint, the next change would be mistaken for the content that has
+  // failed.
   const fingerprint =
     getContentFingerprint(bundle) ||
     (reported?.ran?.revision === bundle.facts.revision ? getContentFingerprint({ facts: reported.ran }) : "");
@@ -160,19 +163,19 @@ function citeCulprits(
   { getEntries, rollout }: AppReportContext,
 ): Pick<AppChange, "entries" | "changedBy" | "timing"> {
   const changes = getEntries(bundle.facts.name);
-  // The ledger blames nobody while Fleet applies a further commit, which takes seconds.
+  // The ledger blames no change while Fleet applies another commit, which takes seconds.
   const awaitsBlame =
     health.during === "anotherCommit" && rollout.failure === null && changes.some((it) => it.state.status === "open");
   return {
-    // A person's edit is no change's fault.
+    // No change is to blame for a manual edit.
     entries: isLater && health.verdict.failure?.isOnlyModified === true ? [] : findCulprits(changes, bundle),
-    // Fleet's commit stands in only for changes that the git host has not listed.
+    // Fleet's commit is cited only in place of changes that the git host has not listed.
     changedBy: changes.some((it) => it.commit === changedBy) ? "" : changedBy,
     timing: awaitsBlame ? "early" : "due",
   };
 }
 
-/** The record of an alert that stays open, brought up to date without a message. */
+/** Updates the record of an alert that stays open, without a message. */
 export function refreshFailureRecord(
   compared: ComparedApp,
   failure: ReportedFailure,
@@ -201,7 +204,7 @@ export function refreshFailureRecord(
   };
 }
 
-/** A shared alert expects an app until the app has failed or is healthy. A later failure of the app must page somebody. */
+/** A shared alert expects an app until the app has failed or is healthy. A later failure of the app must page again. */
 function isStillExpected(key: string, { appRecords, getBundle }: AppReportContext): boolean {
   const hasFailed = appRecords.byKey.get(key)?.record.failure !== undefined;
   const clusters = getBundle(key)?.clusters() ?? [];

@@ -6,8 +6,8 @@ import type { AppChange } from "./app-report-context.ts";
 import { type AppRecords, listUnsettledRecords } from "./app-records.ts";
 import { receivesWholeEvent, findTemplatesUsing } from "../../destination/templates-reading.ts";
 
-// An alert has the key of its apps' stream. A pager calls nobody for a key that is open already, so an outage that follows an
-// edit by hand gets a second key. The app has not recovered, so the edit's alert stays open too, and both end together.
+// An alert has the key of its apps' stream. A pager does not page for a key that is already open, so an outage that follows a
+// manual edit gets a second key. The app has not recovered, so the edit's alert stays open too, and both are resolved together.
 
 /** True if the stream has both keys open once these changes are reported. Call this before `storeAppRecords` stores them. */
 export function isEscalated(appRecords: AppRecords, stream: StreamState, changes: readonly AppChange[]): boolean {
@@ -23,8 +23,8 @@ export function isEscalated(appRecords: AppRecords, stream: StreamState, changes
 }
 
 /**
- * True if an outage has grown behind the stream's open alert, or has reached a further stage. Call this before `storeAppRecords`
- * too.
+ * True if an outage has grown while the stream's alert is open, or has reached another stage. Also call this before
+ * `storeAppRecords`.
  */
 export function worsensAlert(appRecords: AppRecords, stream: StreamState, changes: readonly AppChange[]): boolean {
   const down = listUnsettledRecords(appRecords, stream).filter((it) => it.failure?.harm === "down");
@@ -36,7 +36,9 @@ export function worsensAlert(appRecords: AppRecords, stream: StreamState, change
   return changes.some((it) => it.isWorse === true || isAdditionalStage(it));
 }
 
-/** True if the destination uses the alert's key. A chat does not, and would show the end of an alert with two keys twice. */
+/**
+ * True if the destination uses the alert's key. A chat does not, and would show the recovery twice for an alert with two keys.
+ */
 function readsAlertKey({ config }: Rule): boolean {
   return receivesWholeEvent(config) || findTemplatesUsing("alertKey", config).length > 0;
 }

@@ -24,26 +24,26 @@ import { isSameExceptStages } from "../../verdict/bundles/parts.ts";
 import { isReduced } from "../../app/health.ts";
 
 /**
- * | what happens                                     | what follows                            | where
- * |
- * |--------------------------------------------------|-----------------------------------------|---------------------------------|
- * | new content runs                                 | AppDeployed or AppRolledBack            | `detectSuccess`
- * | | an app is edited by hand, and nothing is lacking | AppFailed with the harm "edited"        | alert-change.ts: open
- * | | an app is down, or lacks a resource              | AppFailed with the harm "down"          | alert-change.ts: open,
- * escalate | | a fix fails too, or many more clusters fail      | AppFailed again                         | alert-change.ts: keep
- * | | a workload goes down beside something lesser     | AppFailed again                         | alert-change.ts: keep
- * | | the rollout of a fix hides a failure             | nothing; its alert stays open           | app/alert.ts
- * | | a failing app is healthy again, or only edited   | its alert ends                          | alert-change.ts: end, ease
- * | | a revert brings back the content that ran        | AppRecovered, also after a warning      | recovery.ts
- * | | an app of a shared alert recovers, then fails    | an alert of its own                     | `isStillExpected` there
- * | | Pods show a fault before the grace period ends   | AppWarning, once                        | warning-change.ts
- * | | an app lacks Pods for long, and half still serve | AppWarning, once                        | `detectCapacityChange` there
- * | | new content is on its way                        | AppDeploying, and AppWaiting if slow    | `detectProgress`
- * | | the failure of Fleet's Job begins or ends        | an alert of the GitRepo, and of no app  | git-repo-failure.ts
- * |
+ * How changes of an app map to events:
+ * - New content runs: AppDeployed or AppRolledBack (`detectSuccess`).
+ * - New content is rolling out: AppDeploying, and AppWaiting if it is slow (`detectProgress`).
+ * - An app is edited manually, and nothing is missing: AppFailed with the harm "edited" (alert-change.ts: open).
+ * - An app is down, or a resource is missing: AppFailed with the harm "down" (alert-change.ts: open, escalate).
+ * - A fix fails too, many more clusters fail, or a workload goes down during a lesser failure: AppFailed again (alert-change.ts:
+ *   keep).
+ * - The rollout of a fix hides a failure: no event, and the alert stays open (app/alert.ts).
+ * - A failing app is healthy again, or only edited: its alert is resolved (alert-change.ts: end, ease).
+ * - An app of a shared alert recovers, then fails: it gets its own alert (alert-change.ts: `isStillExpected`).
+ * - A revert restores the content that ran: AppRecovered, also after a warning (recovery.ts).
+ * - Pods show a problem before the grace period ends: AppWarning, once (warning-change.ts).
+ * - Some Pods stay unavailable, while half still serve: AppWarning, once (warning-change.ts: `detectCapacityChange`).
+ * - Fleet's Job fails or recovers: an alert of the GitRepo, not of an app (git-repo-failure.ts).
  */
 
-/** What has happened to an app that is on the target; undefined if nothing has. A pass reports only the first change found. */
+/**
+ * What has happened to an app that is on the target; undefined if nothing has. One evaluation reports only the first change
+ * found.
+ */
 export function detectAppChange(bundle: TargetBundle, context: AppReportContext): AppChange | undefined {
   const compared = compareApp(bundle, context);
   if (compared.isNew && !context.isAdmitted) return undefined;
@@ -58,7 +58,7 @@ export function detectAppChange(bundle: TargetBundle, context: AppReportContext)
   );
 }
 
-/** The changes that may soon come for an app which has none yet. */
+/** The changes that are likely to follow soon for an app that has none yet. */
 export function listExpectedChanges(bundle: TargetBundle, context: AppReportContext): readonly AppChange[] {
   if (bundle.phase === "ready") return [];
   const compared = compareApp(bundle, context);
@@ -79,8 +79,8 @@ export function listExpectedChanges(bundle: TargetBundle, context: AppReportCont
 const ownEvents = new Set<AppEvent>(["AppFailed", "AppWarning", "AppRecovered", "AppRemoved"]);
 
 /**
- * True if the app only changes along with another: as the bundle of its parent folder, or by options that Fleet has set by
- * itself. A failure, a warning, a recovery, a removal or a new version is never such an echo.
+ * True if the app only changes as a side effect of another: as the bundle of its parent folder, or through options that Fleet has
+ * set itself. A failure, a warning, a recovery, a removal or a new version is never a side effect.
  */
 export function isSideEffect(change: AppChange): boolean {
   const { event, before, after, context } = change;
@@ -95,7 +95,7 @@ export function isSideEffect(change: AppChange): boolean {
 
 /**
  * True if the bundle's options have changed in a rollout whose landings did not touch the bundle. Fleet does that itself: it
- * notes the resources that a bundle takes over from a removed bundle, and drops the note with the next commit.
+ * records the resources that a bundle takes over from a removed bundle, and drops that record with the next commit.
  */
 function hasOptionsFromFleet(
   { event, before, entries }: AppChange,
@@ -108,13 +108,13 @@ function hasOptionsFromFleet(
   return compareBundleFacts(ran, bundle.facts) === "options" && stream.ledger.entries.some(isOfThisRollout);
 }
 
-/** The record of an app that has no news, if it needs an update; otherwise undefined. */
+/** The updated record of an app that has nothing to report; undefined if the record is up to date. */
 export function refreshAppRecord(bundle: TargetBundle, context: AppReportContext): ReportedAppRecord | undefined {
   const { facts, phase } = bundle;
   const reported = findAppRecord({ bundle, context })?.record;
   if (reported === undefined || reported.isGone === true) return undefined;
   const { ran, failure, warning, underWay } = reported;
-  // The digest of a bundle that was found in trouble, or in the middle of a commit, shows only later.
+  // If a bundle was first observed unhealthy, or in the middle of a commit, its digest is known only later.
   const isCurrent =
     (phase === "ready" && !hasNewContent(bundle, ran)) ||
     (ran?.revision === facts.revision && ran.digest === undefined) ||
@@ -132,7 +132,7 @@ export function refreshAppRecord(bundle: TargetBundle, context: AppReportContext
   return isSame ? undefined : { ...reported, ...fields };
 }
 
-/** The ids of the landings that Fleet's commit contains. A landing that was rolled back is news again when it returns. */
+/** The ids of the landings that Fleet's commit contains. A landing that was rolled back is reported again when it returns. */
 function listPresentLandingIds(entries: readonly Entry[]): readonly string[] {
   return entries.filter((it) => !isEntryAbsent(it)).map(getEntryId);
 }
@@ -141,7 +141,7 @@ export function getDeployedEvent({ stream }: AppReportContext): AppEvent {
   return stream.apps?.rolledBackFrom ? "AppRolledBack" : "AppDeployed";
 }
 
-/** The news of an app that is ready: its new content runs, its alert ends, or both. */
+/** The change of an app that is ready: its new content runs, its alert is resolved, or both. */
 function detectSuccess(
   compared: ComparedApp,
   { endsAlert }: { endsAlert: boolean },
@@ -149,7 +149,7 @@ function detectSuccess(
 ): AppChange | undefined {
   const { bundle, health, reported, isNew } = compared;
   if (health.kind !== "ready") return undefined;
-  // A revert or a rollback ends a problem with the content that ran before, which is not new.
+  // A revert or a rollback fixes a problem by restoring the content that ran before, which does not count as new.
   const isReplaced = isProblemReplaced(compared, context);
   const endsWarning = isReplaced && reported?.failure === undefined && reported?.underWay === undefined;
   if (!(isNew || endsAlert || endsWarning || reported?.underWay !== undefined)) return undefined;
@@ -157,7 +157,7 @@ function detectSuccess(
   const event = (endsAlert || endsWarning) && !isNew && !isRolledBack ? "AppRecovered" : getDeployedEvent(context);
   const change = explainRecovery(newAppChange(event, compared, context), compared, context);
   const entries = context.getEntries(bundle.facts.name);
-  // If the alert outlasts this success, its end is no return to a former version.
+  // If the alert stays open after this success, its later recovery must not be reported as a return to a previous version.
   const failure = endsAlert ? undefined : reported?.failure && { ...reported.failure, versions: undefined };
   const ended = { underWay: undefined, warning: undefined, isReduced: undefined, failure };
   const after = { ...change.after, ran: bundle.facts, landings: listPresentLandingIds(entries), ...ended };
@@ -165,7 +165,7 @@ function detectSuccess(
   return { ...change, after, ...(event === "AppRolledBack" && { entries: rolledBack, changedBy: "" }) };
 }
 
-/** AppDeploying or AppWaiting for an app whose new content is on its way. Each is recorded only if the rule asks for it. */
+/** AppDeploying or AppWaiting for an app whose new content is rolling out. Each is recorded only if the rule subscribes to it. */
 function detectProgress(compared: ComparedApp, context: AppReportContext): AppChange | undefined {
   const { bundle, health, reported, isNew } = compared;
   if (!isNew || health.kind === "failed") return undefined;
@@ -186,13 +186,13 @@ function isContentKnown({ facts, record }: TargetBundle, { targetBundles }: AppR
   return targetBundles.isWritten && (facts.digest !== undefined || record.digests === undefined);
 }
 
-/** True if Fleet only tries the failed content again: after a forced sync, or with the same revision. */
+/** True if Fleet only retries the failed content: after a forced sync, or with the same revision. */
 function isRetryOfFailure({ bundle, reported }: ComparedApp, { isForced }: AppReportContext): boolean {
   if (reported?.failure === undefined) return false;
   return isForced || parseBundleRevision(reported.failure.stamp).revision === bundle.facts.revision;
 }
 
-/** Why the app's rollout takes long: a fault of Pods, or else the cause that was reported, or else "slow". "" if it does not. */
+/** Why the app's rollout is slow: a Pod failure, or else the cause that was reported, or else "slow". "" if it is not slow. */
 function getWaitCause(
   verdict: Rollout | undefined,
   reportedCause: string | undefined,

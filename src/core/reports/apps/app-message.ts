@@ -21,7 +21,7 @@ import { isWaitingForHost } from "../../delivery/stream/blockers.ts";
 
 /** Where the messages of a batch get their content. */
 export interface AppMessageSources {
-  /** A message about the GitRepo and its commit that says nothing else. */
+  /** A message that contains only the GitRepo and its commit. */
   readonly base: Message;
   /** Absent if the GitRepo or the target is gone, or the rule is muted. */
   readonly context?: AppReportContext | undefined;
@@ -38,7 +38,7 @@ export function buildAppMessage(changes: readonly AppChange[], { base, context, 
   const identities = apps
     .slice(0, listedAppsMax)
     .map((identity, index) => (index === 0 ? identity : { ...identity, labels: undefined }));
-  // The change of an app that is still failing is not at fault, and the culprit was cited when the failure began.
+  // The change of an app that is still failing is not to blame, and the culprit was cited when the failure began.
   const cited = changes.filter((it) => it.details?.isStillFailing !== true);
   const { pullRequests, pushes } = context === undefined ? { pullRequests: [], pushes: [] } : buildLandingFields(cited, context);
   const shown = context === undefined || first.event === "AppRemoved" ? undefined : buildShownRollout(changes, context);
@@ -108,7 +108,7 @@ function buildCaveat(changes: readonly AppChange[]): Pick<AppUpdate, "remark"> {
   return isUncertain ? { remark: "These changes were in the same rollout; some may not affect this app" } : {};
 }
 
-/** True if the git host has not yet said which landings changed these apps, or what they are called. */
+/** True if the git host has not yet returned the landings that changed these apps, or their titles. */
 export function areLandingsPending(changes: readonly AppChange[], { stream, graph }: AppReportContext): boolean {
   const isOfCommit = changes.some(
     ({ changedBy, event, details }) =>
@@ -144,7 +144,6 @@ function getOnlyCluster(context: AppReportContext | undefined): Pick<NamedApps, 
   return cluster === undefined ? {} : { cluster: cluster.name };
 }
 
-/** Names apps without their versions. */
 function listAppsWithoutVersions(changes: readonly AppChange[], { commit }: Message): NamedApps {
   const [first] = changes as [AppChange];
   const names = [...new Set(first.names ?? changes.map((it) => it.after.identity.name))];

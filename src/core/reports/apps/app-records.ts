@@ -17,7 +17,7 @@ export interface RecordInStream {
   readonly stream: StreamState;
 }
 
-/** All that one rule has reported about one GitRepo's apps (see delivery/stream/reported-apps.ts). */
+/** Everything that one rule has reported about one GitRepo's apps (see `delivery/stream/reported-apps.ts`). */
 export interface AppRecords {
   readonly state: DeliveryState;
   readonly rule: Rule;
@@ -25,7 +25,7 @@ export interface AppRecords {
   readonly identity: StreamIdentity;
   /** The GitRepo's own stream. Absent if it has ended with its GitRepo. */
   readonly own: StreamState | undefined;
-  /** The streams of the apps that have a waiting message, an open alert or a rollout that is reported as under way. */
+  /** The streams of the apps that have a queued message, an open alert or a rollout that is reported as in progress. */
   readonly appStreams: readonly StreamState[];
   /** The newest record for each `getAppRecordKey`, which is the one with the greatest `serial`. */
   readonly byKey: Map<string, RecordInStream>;
@@ -71,8 +71,8 @@ export function storeAppRecords(
 }
 
 /**
- * The rule for an app's stream. Its messages cannot be made again from Fleet's objects, because the records count them as
- * reported. So they are all stored and sent, as under `order: every`, unless `tell` replaces one.
+ * The rule for an app's stream. Its messages cannot be recreated from Fleet's objects, because the records count them as
+ * reported. So they are all stored and sent, as under `order: every`, unless `queueBatch` replaces one.
  */
 export function toAppStreamRule(rule: Rule): Rule {
   return withOrderEvery(rule);

@@ -19,7 +19,7 @@ import { queueBatch } from "./queue-batch.ts";
 import type { TargetBundle } from "../../verdict/rollout.ts";
 import { wholeGitRepo } from "../../verdict/empty-values.ts";
 
-/** The change of a record that has no unit any more; undefined while Fleet is still taking the app away. */
+/** The change for a record that no longer has an app instance; undefined while Fleet is still removing the app. */
 export function detectAppRemoval(before: RecordInStream, context: AppReportContext): AppChange | undefined {
   const { rollout, targetBundles, isAdmitted } = context;
   const { identity, clusterStage = "", isGone, landings } = before.record;

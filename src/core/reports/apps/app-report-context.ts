@@ -16,37 +16,37 @@ import { buildStageFields } from "../../message/stage-data.ts";
 import type { Rule } from "../../notification/rule.ts";
 
 /**
- * One pass over a GitRepo's apps in one target, for one rule. If clusters give stages, there is a further pass for each stage
- * (stage-contexts.ts), whose `rollout` is the verdict on that stage alone.
+ * The inputs for reporting a GitRepo's apps in one target, for one rule. If the clusters have stages, each stage gets an
+ * additional context (stage-contexts.ts), whose `rollout` is the verdict on that stage alone.
  */
 export interface AppReportContext {
   readonly appRecords: AppRecords;
-  /** The GitRepo's own stream, whose journal and ledger have seen the rollout. */
+  /** The GitRepo's own stream, whose journal and ledger have already processed the rollout. */
   readonly stream: StreamState;
   readonly rollout: Rollout;
   readonly targetBundles: TargetBundles;
-  /** "" unless the pass is about the clusters that give this stage. */
+  /** The stage whose clusters this context covers; "" if it is not limited to a named stage. */
   readonly clusterStage: string;
-  /** The stream's ledger, with the tags that the pass's clusters have. */
+  /** The stream's ledger, with the tags that apply to this context's clusters. */
   readonly ledger: () => Ledger;
   readonly graph: CommitGraph;
   readonly timer: WakeTimer;
-  /** False while the order of Fleet's commit is in doubt. Only what that commit has not changed can be news then. */
+  /** False while the order of Fleet's commit is unknown. Only apps that the commit has not changed can be reported then. */
   readonly isAdmitted: boolean;
-  /** True after a forced sync of this commit. Fleet then gives every bundle other options, which is no change of an app. */
+  /** True after a forced sync of this commit. Fleet then changes the options of every bundle, which is not a change of an app. */
   readonly isForced: boolean;
-  /** The bundle of a record's key, in whichever pass has it. */
+  /** The bundle for a record's key, in any stage. */
   readonly getBundle: (key: string) => TargetBundle | undefined;
   readonly getIdentity: AppResolver["getIdentity"];
   /** The ledger's entries that changed a bundle, oldest first. */
   readonly getEntries: (bundle: string) => readonly Entry[];
 }
 
-/** What has happened to one app, compared with what the receiver knows. */
+/** What has happened to one app, compared with what was reported to the receiver. */
 export interface AppChange {
   readonly event: AppEvent;
   readonly before: RecordInStream | undefined;
-  /** The pass that has found the change. Absent for a removal and for the whole GitRepo. */
+  /** The context in which the change was detected. Absent for a removal and for the whole GitRepo. */
   readonly context?: AppReportContext | undefined;
   /** The app's record after this change is reported. */
   readonly after: ReportedAppRecord;
@@ -54,7 +54,7 @@ export interface AppChange {
   readonly cause: string;
   /**
    * - due: the change is certain.
-   * - early: the change has happened, but a moment later there may be more to say.
+   * - early: the change has happened, but more details may follow shortly.
    * - expected: the change has not happened yet. Changes of the same cause wait for it for a short time.
    */
   readonly timing: "due" | "early" | "expected";
@@ -66,7 +66,7 @@ export interface AppChange {
   readonly verdict?: Rollout | undefined;
   /** The apps to name, if the change is about the whole GitRepo. */
   readonly names?: readonly string[] | undefined;
-  /** Set for an AppFailed that only brings its open alert up to date. */
+  /** Set for an AppFailed that only updates its open alert. */
   readonly isUpdate?: true;
   /** Set with `isUpdate` if the outage has grown, and not only had another change. */
   readonly isWorse?: boolean;
@@ -79,13 +79,13 @@ export function endsOwnFailure({ before, after }: AppChange): boolean {
   return before?.record.failure !== undefined && after.failure === undefined;
 }
 
-/** The harm of the failure that the change reports or ends. */
+/** The severity of the failure that the change reports or resolves. */
 export function getChangeSeverity(change: AppChange): AppUpdate["harm"] {
   if (endsOwnFailure(change)) return change.before?.record.failure?.harm;
   return change.event === "AppFailed" ? change.after.failure?.harm : undefined;
 }
 
-/** The app's record with these fields, as its next state. */
+/** The next version of the app's record, with these fields. */
 export function buildNextRecord(
   before: RecordInStream | undefined,
   fields: Partial<ReportedAppRecord> & Pick<ReportedAppRecord, "identity">,
@@ -94,7 +94,7 @@ export function buildNextRecord(
   return { landings: [], ...(isGone !== true && kept), ...fields, serial: serial + 1 };
 }
 
-/** One bundle, on the clusters of one pass. Each has a record. */
+/** One bundle on the clusters of one context. Each instance has its own record. */
 export interface AppInstance {
   readonly bundle: TargetBundle;
   readonly context: AppReportContext;
@@ -104,7 +104,7 @@ export function findAppRecord({ bundle, context }: AppInstance): RecordInStream 
   return context.appRecords.byKey.get(toAppRecordKey(bundle.facts.name, context.clusterStage));
 }
 
-/** The fields of a record that say which app it is about, and where. */
+/** The fields of a record that identify the app and its stages. */
 export function getIdentityFields({
   bundle,
   context,
@@ -124,7 +124,7 @@ export function countChangedBundles(changes: readonly AppChange[]): number {
   return new Set(changes.map((it) => it.after.identity.bundle)).size;
 }
 
-/** False if the rule refuses every event with these fields about the app, in each of its stages. */
+/** False if the rule rejects every event with these fields about the app, in each of its stages. */
 export function mayAcceptApp(
   rule: Rule,
   record: Pick<ReportedAppRecord, "identity" | "stages">,

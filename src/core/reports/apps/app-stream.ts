@@ -37,7 +37,8 @@ export function selectAppStream(appRecords: AppRecords, batch: ChangeBatch): Str
 
 /**
  * True if the stream that is named after the app is free for these changes. The failures of its stages share that stream, and so
- * have one key. But nothing else may go into another stage's alert or message, and an edit never shares an alert with an outage.
+ * have one key. But nothing else may go into another stage's alert or message, and a manual edit never shares an alert with an
+ * outage.
  */
 function mayJoinOtherStages(appRecords: AppRecords, changes: readonly AppChange[]): boolean {
   const [{ event, after }] = changes as [AppChange];

@@ -11,7 +11,9 @@ import type { AppEvent } from "../../event-schema/event-types.ts";
 import { type AppChange, countChangedBundles } from "./app-report-context.ts";
 import { compareStageNames } from "../../fleet/stage-names.ts";
 
-/** How long news may wait for other apps or the git host. With storing and sending, an outcome is at most a minute late. */
+/**
+ * How long a change may wait for other apps or the git host. Including storing and sending, an outcome is at most a minute late.
+ */
 const batchWaitMs = 45_000;
 /** How long a warning waits for the Pods of the app's other stages, which are read at nearly the same time. */
 const otherStagesMs = 10_000;
@@ -65,7 +67,7 @@ function getWaitKey(event: AppEvent, { after }: AppChange): string {
   return `${event} ${getAppRecordKey(after)}`;
 }
 
-/** Lets news wait for a short time, so that apps which change together get one message, with its pull requests. */
+/** Delays changes for a short time, so that apps which change together get one message, with its pull requests. */
 export class BatchWindow {
   /** The next value of `AppReportState.appWaits`. */
   readonly waits = new Map<string, number>();
@@ -77,19 +79,22 @@ export class BatchWindow {
     this.#alarm = timer;
   }
 
-  /** The time at which the wait of this name began. The wait ends with the first pass that does not call this. */
+  /**
+   * Starts or continues the wait of this name, and returns when it began. The wait ends with the first evaluation that does not
+   * call this.
+   */
   markWaiting(name: string): number {
     const sinceMs = this.#before?.get(name) ?? this.#alarm.now;
     this.waits.set(name, sinceMs);
     return sinceMs;
   }
 
-  /** Since when the batch has waited. */
+  /** When the batch began to wait. */
   getStartMs({ event, changes }: ChangeBatch): number {
     return changes.reduce((ms, it) => Math.min(ms, this.#before?.get(getWaitKey(event, it)) ?? ms), this.#alarm.now);
   }
 
-  /** `awaitsDetails`: an answer of the git host is missing. */
+  /** `awaitsDetails`: a response from the git host is pending. */
   isDue(batch: ChangeBatch, { awaitsDetails }: { readonly awaitsDetails: boolean }): boolean {
     const { event, changes, expected } = batch;
     const isUrgent = event === "AppFailed" || event === "AppWarning";

@@ -17,14 +17,14 @@ import {
 } from "./app-report-context.ts";
 import type { RecordInStream } from "./app-records.ts";
 
-/** One app as it is now, beside what the receiver knows of it. */
+/** The current state of one app, together with what was last reported to the receiver. */
 export interface ComparedApp {
   readonly bundle: TargetBundle;
   readonly health: AppHealth;
   readonly before: RecordInStream | undefined;
   /** The record in `before`, unless the app was removed. */
   readonly reported: ReportedAppRecord | undefined;
-  /** True if the bundle has other content than last ran well. */
+  /** True if the bundle's content differs from the content that was last healthy. */
   readonly isNew: boolean;
 }
 
@@ -41,7 +41,10 @@ export function compareApp(bundle: TargetBundle, context: AppReportContext): Com
   };
 }
 
-/** True if the bundle differs from `ran`. While the digest is unknown, Fleet's ids say whether the change reaches this target. */
+/**
+ * True if the bundle differs from `ran`. While the digest is unknown, Fleet's ids determine whether the change affects this
+ * target.
+ */
 export function hasNewContent({ facts, changedBy }: TargetBundle, ran: BundleFacts | undefined): boolean {
   if (ran === undefined) return true;
   const difference = compareBundleFacts(ran, facts);
@@ -55,14 +58,12 @@ export function isOnlyForced({ bundle, reported }: Pick<ComparedApp, "bundle" | 
   return (files === undefined || files === filesBefore) && listUnreportedEntries({ bundle, reported }, context).length === 0;
 }
 
-/** A text that identifies the bundle's content; "" while Fleet has not shown the content. */
+/** A string that identifies the bundle's content; "" while Fleet has not shown the content. */
 export function getContentFingerprint({ facts: { revision, digest } }: Pick<TargetBundle, "facts">): string {
   return digest === undefined ? "" : serializeBundleRevision({ revision, ...parseDigest(digest) });
 }
 
-/**
- * How the bundle's content differs from that of an earlier `getContentFingerprint`. Content that is not known does not differ.
- */
+/** How the bundle's content differs from an earlier `getContentFingerprint`. Unknown content counts as equal. */
 export function compareContentWith(fingerprint: string, bundle: TargetBundle): ReturnType<typeof compareBundleRevisions> {
   const now = getContentFingerprint(bundle);
   return fingerprint === "" || now === "" ? "none" : compareBundleRevisions(fingerprint, now);
@@ -92,13 +93,15 @@ export function newAppChange(event: AppEvent, compared: ComparedApp, context: Ap
   };
 }
 
-/** The commit that has changed the bundle, unless the ledger knows its files and has found them to be about other apps. */
+/** The commit that has changed the bundle; "" if the ledger has its files and they only affect other apps. */
 function getUnlistedCommit({ changedBy, facts }: TargetBundle, { stream }: AppReportContext): string {
   const affectsOnlyOthers = (it: Entry) => it.impact === "none" || it.bundles?.includes(facts.name) === false;
   return stream.ledger.entries.some((it) => it.commit === changedBy && affectsOnlyOthers(it)) ? "" : changedBy;
 }
 
-/** The landings that have changed the app since it last ran well, without those that were undone, or lost lines after trouble. */
+/**
+ * The landings that have changed the app since it was last healthy, except those that were undone, or lost lines after a failure.
+ */
 function listUnreportedEntries(
   { bundle, reported }: Pick<ComparedApp, "bundle" | "reported">,
   { getEntries, targetBundles, rollout }: AppReportContext,
@@ -126,7 +129,7 @@ function computeCauseKey(event: AppEvent, { bundle, health, isNew }: ComparedApp
   const affected = isOfCapacity ? bundle.clusters().filter((it) => it.reduced !== undefined) : unhealthy;
   const symptoms = affected.map(({ key, symptom }) => `${key} ${symptom}`);
   const cause = isNew ? changeKey : `on ${toShortHash(symptoms.sort().join())}`;
-  // An edit never shares an alert with an outage.
+  // A manual edit never shares an alert with an outage.
   const isEdit = health.kind === "failed" ? health.harm === "edited" : unhealthy.length > 0 && unhealthy.every(isOnlyEdited);
   return isEdit ? `${cause} edited` : cause;
 }

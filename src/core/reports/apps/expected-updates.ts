@@ -19,7 +19,7 @@ import { getGitRepoApp } from "../../app/name.ts";
 import { hasSpread } from "../../app/extent.ts";
 import { stallCause } from "./git-repo-failure.ts";
 
-// Shows a GitRepo's siblings which news it expects, so that their messages wait only if that can save a message.
+// Publishes the updates that a GitRepo expects to its siblings, so that their messages wait only if that can save a message.
 
 /** A GitRepo that polls less often is unlikely to get a commit while a sibling's message waits. */
 const pollingMaxMs = 60_000;
@@ -43,14 +43,14 @@ export function getExpectedUpdateKey(cause: string, { after }: AppChange): strin
   return `${cause} ${getAppRecordKey(after)}`;
 }
 
-/** The commit of a success's newest change; undefined for other news. */
+/** The commit of a success's newest change; undefined for other events. */
 export function getDeployedCommit({ event, entries, changedBy }: AppChange): string | undefined {
   return event === "AppDeployed" ? (entries.at(-1)?.commit ?? changedBy) : undefined;
 }
 
 interface DetectedUpdates {
   readonly instances: readonly AppInstance[];
-  /** The news that has happened, and is not queued yet. */
+  /** The changes that have happened, and are not queued yet. */
   readonly updates: readonly AppChange[];
   readonly isReportable: (change: AppChange) => boolean;
 }
@@ -123,7 +123,7 @@ function listPossibleUpdates({ bundle, context }: AppInstance): readonly Possibl
   );
 }
 
-/** The end of a block, or the start of a stall. */
+/** The recovery of a blocked GitRepo, or the start of a stall. */
 function listPossibleGitRepoUpdates({ appRecords, targetBundles, rollout }: AppReportContext): readonly PossibleUpdate[] {
   const before = appRecords.byKey.get(wholeGitRepo);
   const expected = { before, timing: "expected", entries: [], changedBy: "" } as const;

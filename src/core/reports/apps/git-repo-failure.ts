@@ -16,10 +16,10 @@ import { findFailedServer } from "../../fleet/errors/job-error.ts";
 import { toShortHash } from "../../fleet/short-hash.ts";
 import { fingerprintError } from "../../message/errors/error-fingerprint.ts";
 
-/** The start of `AppChange.cause` in every change that is about the whole GitRepo. */
+/** The prefix of `AppChange.cause` in every change that is about the whole GitRepo. */
 const causePrefix = "GitRepo";
 
-/** Like a server that has no name, Fleet's controllers block the GitRepos of any repository. */
+/** Stalled Fleet controllers block GitRepos of any repository, so they are treated as a server with an empty name. */
 export const stallCause = { cause: `${causePrefix} stall`, server: "" } as const;
 
 /**
@@ -33,7 +33,7 @@ export function detectGitRepoChange(context: AppReportContext): AppChange | unde
   return failure === null ? detectGitRepoRecovery(before, context) : detectGitRepoFailure(failure, before, context);
 }
 
-/** Ends the recorded failure, once Fleet has written the Bundles of a commit. */
+/** Resolves the recorded failure, once Fleet has written the Bundles of a commit. */
 function detectGitRepoRecovery(
   before: RecordInStream | undefined,
   { rollout, targetBundles }: AppReportContext,
@@ -51,7 +51,7 @@ function detectGitRepoRecovery(
   };
 }
 
-/** The AppFailed for the failure; undefined if the receiver knows this failure, or every landing that is blamed for it. */
+/** The AppFailed for the failure; undefined if this failure, or every landing that is blamed for it, was already reported. */
 function detectGitRepoFailure(
   failure: Failure,
   before: RecordInStream | undefined,
@@ -66,10 +66,10 @@ function detectGitRepoFailure(
   const unreported = blocking.filter((it) => reported?.landings.includes(getEntryId(it)) !== true);
   const isBlameless = isNoChangeToBlame(ledger, rollout);
   const isKnown = isBlameless || (blocking.length > 0 && ledger.commit === rollout.key.commit);
-  // The Job's error also changes when one of several broken folders is fixed, or a server gives another answer.
+  // The Job's error also changes when one of several broken folders is fixed, or a server returns a different response.
   const isSameBlame = isBlameless ? reported?.landings.length === 0 : unreported.length === 0;
   if (isKnown && isSameBlame) return undefined;
-  // Until the ledger has caught up, the landings of the commit that broke the Job stand in for the culprits.
+  // Until the ledger has caught up, the landings of the commit that broke the Job are used as the culprits.
   const entries =
     isKnown || unreported.length > 0 ? unreported : findEntriesIntroducedBy(fingerprint || rollout.key.commit, context);
   const apps = listUnreadableApps(entries, context);
@@ -102,7 +102,7 @@ function computeFailureCause(
   if (isStall === true) return stallCause;
   if (entries.length > 0) return { cause: `${causePrefix} ${toShortHash(entries.map((it) => it.commit).join())}` };
   const server = kind === "job" ? findFailedServer(message) : undefined;
-  // The steps before a server's answer name the repository or the chart.
+  // The parts of the message before the server's response contain the name of the repository or the chart.
   const error = server === undefined ? message : `${server} ${message.split(": ").at(-1)}`;
   return { cause: `${causePrefix} ${toShortHash(fingerprintError(error, [identity.name]))}`, server };
 }

@@ -10,8 +10,8 @@ import { listAlertKeys } from "./alert-keys.ts";
 import type { AppChange, AppReportContext } from "./app-report-context.ts";
 import type { ChangeBatch } from "./batches.ts";
 
-// A changed target or label can move a failing app to another stream with the same pager. The outage has paged already, so the
-// new stream shares the former one's alert. The former stream then leaves the resolve to it (delivery/sending/alert-resolves.ts).
+// A changed target or label can move a failing app to another stream with the same pager. The outage has already paged, so the
+// new stream shares the previous stream's alert, and becomes responsible for resolving it (`delivery/sending/alert-resolves.ts`).
 
 export interface AlertOpening extends HeadMessage {
   readonly changes: readonly AppChange[];
@@ -49,7 +49,7 @@ export function takeOverAlert(state: DeliveryState, opening: AlertOpening): Shar
   return { ...alert, escalations: undefined };
 }
 
-/** An alert that is taken over pages nobody. So the apps that are about to fail must not join it, and need their own. */
+/** An alert that is taken over does not page. So the apps that are about to fail must not join it, and need their own alert. */
 export function dropExpectedIfMoved(batch: ChangeBatch, { appRecords: { state, rule }, stream }: AppReportContext): ChangeBatch {
   if (batch.event !== "AppFailed" || batch.expected.length === 0) return batch;
   const others = listStreamsAtPager(state, { stream, rule }).filter((it) => isAppStream(it.identity));

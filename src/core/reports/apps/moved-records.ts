@@ -12,10 +12,10 @@ import {
 import { type RecordInStream, storeAppRecords } from "./app-records.ts";
 import { getContentFingerprint } from "./compared-app.ts";
 
-// A cluster gets another stage when its label or some Notification's targets change, and with the upgrade that first reads its
-// label. Nothing has happened to its apps then. So what the receiver knows moves to the new stage's record, without a message.
+// A cluster changes its stage when its label or a Notification's targets change, and with the upgrade that first reads its label.
+// Nothing has happened to its apps then. So the reported state moves to the new stage's record, without a message.
 
-/** Moves what the records of each bundle know to the units that have their clusters now. */
+/** Moves the reported state of each bundle to the instances that now have its clusters. */
 export function moveRecords(instances: ReadonlyMap<string, AppInstance>, whole: AppReportContext): void {
   const { byKey } = whole.appRecords;
   const toCheck = new Set<string>();
@@ -59,7 +59,7 @@ interface PreviousRecord extends RecordInStream {
   readonly instance: AppInstance | undefined;
 }
 
-/** The same for one bundle. */
+/** `moveRecords` for one bundle. */
 function moveBundleRecords(
   instances: readonly AppInstance[],
   previousRecords: readonly PreviousRecord[],
@@ -69,8 +69,8 @@ function moveBundleRecords(
   const store = (record: ReportedAppRecord, { stream }: RecordInStream) =>
     storeAppRecords(appRecords, { records: [record], into: stream }, timer.now);
   const newInstances = instances.filter((instance) => previousRecords.every((it) => it.instance !== instance));
-  // A stage that still has clusters was not renamed: a commit may have taken the bundle from it. But an app that gets a stage of
-  // its own, as when its sibling comes, leaves the stages of all its clusters.
+  // A stage that still has clusters was not renamed: a commit may have removed the bundle from it. But an app that gets its own
+  // stage, as when its sibling is added, leaves the stages of all its clusters.
   const hasOwnStage = newInstances.some((it) => getIdentityFields(it).identity.stage !== undefined);
   const isRenamed = ({ instance, record: { clusterStage } }: PreviousRecord) =>
     clusterStage === undefined || (instance === undefined && (hasOwnStage || rollout.stages?.hasCluster(clusterStage) !== true));
@@ -91,7 +91,7 @@ function moveBundleRecords(
 }
 
 interface RecordSources {
-  /** The record of the stage that the unit's clusters had before, if there is one. */
+  /** The record of the stage that the instance's clusters had before, if there is one. */
   readonly previous: ReportedAppRecord | undefined;
   readonly siblings: readonly PreviousRecord[];
   readonly newInstances: readonly AppInstance[];
@@ -104,7 +104,7 @@ function buildFirstRecord(instance: AppInstance, { previous, siblings, newInstan
   const isReported =
     reported.some((it) => it.ran?.revision === facts.revision) && (previous !== undefined || !isChanged || isApplied);
   const ran = isReported ? facts : previous?.ran && cluster && getClusterFacts(previous.ran, cluster);
-  // A message that says "on the way", or a warning, needs an end from at least one unit.
+  // A progress message or a warning needs a closing message from at least one instance.
   const shouldInherit = (isAffected: (it: AppInstance) => boolean) =>
     newInstances.some(isAffected) ? isAffected(instance) : instance === newInstances[0];
   return buildNextRecord(findAppRecord(instance), {
@@ -121,12 +121,15 @@ interface TransferTargets {
   readonly store: (record: ReportedAppRecord, source: RecordInStream) => void;
 }
 
-/** Gives an open failure to the other units that have its clusters, in the stream of its alert. Returns what is left of it. */
+/**
+ * Transfers an open failure to the other instances that have its clusters, in the stream of its alert. Returns the remaining
+ * failure.
+ */
 function transferFailure(previous: PreviousRecord, { instances, store }: TransferTargets): ReportedFailure | undefined {
   const { failure } = previous.record;
   if (failure === undefined) return undefined;
   const successors = findSuccessors(previous, instances).filter(({ unit: instance }) => {
-    // A unit that has an alert under another key keeps that one.
+    // An instance that has an alert under another key keeps that alert.
     const own = findAppRecord(instance);
     return own !== undefined && (own.stream === previous.stream || !isAppUnsettled(own.record));
   });
@@ -151,7 +154,7 @@ function findSuccessors({ record: { failure }, instance: own }: PreviousRecord, 
   const others = instances.filter((it) => it !== own);
   const failed = failure?.clusters;
   if (failed === undefined) {
-    // Such a failure counts for all clusters of its unit, so it moves only if that unit is gone.
+    // Such a failure counts for all clusters of its instance, so it moves only if that instance is gone.
     const unhealthy = others.filter((it) => it.bundle.phase !== "ready");
     const successors = own === undefined ? (unhealthy.length > 0 ? unhealthy : others.slice(0, 1)) : [];
     return successors.map((instance) => ({ unit: instance, clusters: undefined }));

@@ -22,7 +22,7 @@ interface MutedStream {
 
 /**
  * Queues the resolves of a muted pager as its apps recover. They are sent when it is resumed. Without them, an outage that began
- * meanwhile would count as the old one, and page nobody. Returns the time at which to look again.
+ * meanwhile would count as the old one, and would not page. Returns the time of the next check.
  */
 export function resolveMutedAlerts(state: DeliveryState, { stream, rule, rollout }: MutedStream, now: number): number {
   const appRecords = collectAppRecords(state, { rule, identity: stream.identity });

@@ -27,11 +27,11 @@ import { coordinateWithSiblings } from "./sibling-wait.ts";
 
 interface BatchOptions extends Omit<AppMessageSources, "rule"> {
   readonly batch: ChangeBatch;
-  /** Since when the batch has waited. */
+  /** When the batch began to wait. */
   readonly beganMs?: number;
 }
 
-/** Queues the messages of a batch that the rule asks for, and records all its changes. */
+/** Queues the messages of a batch that the rule accepts, and records all its changes. */
 export function queueBatch(appRecords: AppRecords, options: BatchOptions, now: number): DeliveryEffect[] {
   const { batch } = options;
   const effects: DeliveryEffect[] = [];
@@ -57,7 +57,7 @@ export function queueBatch(appRecords: AppRecords, options: BatchOptions, now: n
   return effects;
 }
 
-/** False if the rule refuses the change whatever its message says, so the change need not wait for other apps or the git host. */
+/** False if the rule rejects the change regardless of its message, so the change need not wait for other apps or the git host. */
 export function mayReportChange(rule: Rule, change: AppChange): boolean {
   const { event, before, after, details } = change;
   if (before !== undefined && isAppUnsettled(before.record)) return true;
@@ -78,7 +78,7 @@ function needsFilter({ when }: Rule, { event, before }: AppChange): boolean {
   );
 }
 
-/** The record of a change that the rule does not ask for, if it needs one. */
+/** The record of a change that the rule rejects, if it needs one. */
 export function buildUnreportedRecord({ event, before, after }: AppChange): readonly ReportedAppRecord[] {
   if (event === "AppWarning") return [];
   if (after.underWay !== undefined && after.underWay !== before?.record.underWay) return [];
@@ -134,7 +134,7 @@ function buildBatchRecords(batch: ChangeBatch, escalated: boolean): readonly Rep
   });
 }
 
-/** The message for a batch whose records are in the stream already. null if the rule does not ask for the message. */
+/** The message for a batch whose records are already in the stream. null if the rule rejects the message. */
 function buildBatchMessage(
   appRecords: AppRecords,
   { batch, stream, ...sources }: BatchOptions & { readonly stream: StreamState },
@@ -148,7 +148,7 @@ function buildBatchMessage(
   const note = hasEnded && !endsFailure ? { remark: `Still failing: ${formatNameList(failing, failing.length)}` } : {};
   const changes = batch.changes.map((it) => ({ ...it, details: { ...note, ...it.details } }));
   const message = { ...setHostPages(rule, buildAppMessage(changes, { ...sources, rule })), ...(endsFailure && { endsFailure }) };
-  // If a new version ends the failure, a receiver that asks only for recoveries gets AppRecovered.
+  // If a new version fixes the failure, a receiver that subscribes only to recoveries gets AppRecovered.
   const isFix = hasEnded && (batch.event === "AppDeployed" || batch.event === "AppRolledBack");
   const { rollout } = buildFilterData(message);
   const event = [batch.event, ...(isFix ? (["AppRecovered"] as const) : [])].find((type) =>
@@ -164,10 +164,13 @@ function formatFailingName({ identity: { name }, clusterStage }: ReportedAppReco
   return clusterStage === undefined ? name : `${name} in ${clusterStage}`;
 }
 
-/** Under `order: latest` a message replaces the waiting ones about the same apps, and takes over what they would end or list. */
+/**
+ * Under `order: latest`, a message replaces the queued ones about the same apps, and inherits their resolve and their pull
+ * requests.
+ */
 function supersedeQueued(stream: StreamState, message: Message): { readonly superseded: number; readonly merged: Message } {
   const last = stream.queue.at(-1);
-  // A pager pages nobody for a key that is still open, so a new outage must follow the resolve of the last one.
+  // A pager does not page for a key that is still open, so a new outage must follow the resolve of the last one.
   const isNextAlert = last?.endsFailure === true && message.event === "AppFailed" && stream.rule?.pager !== undefined;
   if (last === undefined || isNextAlert || !mayReplace(last, message) || !withdrawLastMessage(stream))
     return { superseded: 0, merged: message };
@@ -182,17 +185,17 @@ function supersedeQueued(stream: StreamState, message: Message): { readonly supe
 
 function mayReplace(waiting: Message, next: Message): boolean {
   if (!isAboutSameApps(waiting, next)) return false;
-  // A success stays before other news: it was true, and nothing else would name its pull requests.
+  // A success is not replaced by another kind of event: it was true, and nothing else would name its pull requests.
   if (isSuccess(waiting) && waiting.event !== next.event) return false;
-  // A failure stays until a message repeats it or ends it.
+  // A failure stays until a message repeats it or resolves it.
   if (waiting.event === "AppFailed" && next.event !== "AppFailed" && next.endsFailure !== true) return false;
   return waiting.endsFailure !== true || mayReplaceResolve(waiting, next);
 }
 
 function mayReplaceResolve(waiting: Message, next: Message): boolean {
-  // A pager must close the alert of an edit before an outage can call somebody under the same key, and the other way round.
+  // A pager must resolve the alert of a manual edit before an outage can page under the same key, and the other way round.
   if (next.event === "AppFailed") return waiting.appUpdate?.harm === next.appUpdate?.harm;
-  // Only an outcome can end the alert in place of the waiting message.
+  // Only an outcome can resolve the alert in place of the queued message.
   return !isInProgressEvent(next.event);
 }
 

@@ -10,8 +10,8 @@ export function isProblemReplaced({ bundle, reported }: ComparedApp, { isForced 
 }
 
 /**
- * Adds what ended a failure or a warning: the changes that were reverted, and whether the app is back on its former version.
- * It also removes the culprits from the changes to cite, because below a success they would read as the fix.
+ * Adds what ended a failure or a warning: the changes that were reverted, and whether the app is back on its previous version. It
+ * also removes the culprits from the changes to cite, because below a success they would read as the fix.
  */
 export function explainRecovery(change: AppChange, compared: ComparedApp, context: AppReportContext): AppChange {
   const { bundle, health, reported, isNew } = compared;

@@ -58,16 +58,15 @@ import { dropExpectedIfMoved } from "./moved-alerts.ts";
 import { publishExpectedUpdates } from "./expected-updates.ts";
 import { awaitsVerdicts } from "./sibling-wait.ts";
 
-/*
- * The events about apps. Each pass compares the verdict on every bundle with the record of what the receiver knows:
- *
- * 1. stage-contexts.ts divides each bundle by the stages of its clusters, and moved-records.ts follows a stage that is renamed.
- * 2. app-change.ts, app-removal.ts and git-repo-failure.ts find what has happened to each app. alert-change.ts has the table for alerts.
- * 3. batches.ts joins the changes of one cause, and lets them wait a moment for each other.
- * 4. queue-batch.ts asks the rule, chooses the stream, and queues the message together with the new records.
- * 5. expected-updates.ts and sibling-wait.ts let that message meet those of other streams that have its cause.
- *
- * The order and the ledger come from the GitRepo's own stream, so they need no further request to the host.
+/**
+ * Reports the events about apps. Each evaluation compares the verdict on every bundle with the record of what was reported:
+ * 1. stage-contexts.ts splits each bundle by the stages of its clusters, and moved-records.ts handles renamed stages.
+ * 2. app-change.ts, app-removal.ts and git-repo-failure.ts detect what has happened to each app. alert-change.ts has the table
+ * for alerts.
+ * 3. batches.ts groups the changes of one cause, and lets them wait briefly for each other.
+ * 4. queue-batch.ts applies the rule's filter, selects the stream, and queues the message together with the new records.
+ * 5. expected-updates.ts and sibling-wait.ts let that message wait for messages of other streams that have the same cause.
+ * The order and the ledger come from the GitRepo's own stream, so they need no additional request to the host.
  */
 
 interface EvaluatedStream {
@@ -124,7 +123,7 @@ export function reportApps(
   const effects = reportChanges({ instances, context }, batchWindow);
   closeFinishedAppStreams(collectAppRecords(state, appRecords), timer);
   setAppWaits(stream, batchWindow.waits);
-  // The ledger may forget its landings only once no news waits for them.
+  // The ledger may drop its landings only once no pending update needs them.
   const version = batchWindow.waits.size === 0 ? stream.ledger.version : stream.reportedVersion;
   const isBehind = stream.acknowledged?.commit !== rollout.key.commit || stream.reportedVersion !== version;
   if (isAdmitted && isBehind && hasOnlyAppEvents(rule)) assumeReported(stream, { commit: rollout.key.commit, version });
@@ -166,8 +165,8 @@ function advanceAppsCommit(
 }
 
 /**
- * Records the apps that run at first sight, so that they are not reported as deployed, unless the GitRepo is new. A failure is
- * still reported, and so is a change that is on its way.
+ * Records the apps that are already running when first observed, so that they are not reported as deployed, unless the GitRepo is
+ * new. A failure is still reported, and so is a change that is rolling out.
  */
 function initializeRecords(
   instances: ReadonlyMap<string, AppInstance>,

@@ -10,8 +10,8 @@ import { receivesWholeEvent, findTemplatesUsing } from "../../destination/templa
 import { isWebhook } from "../../destination/kinds.ts";
 
 /**
- * Groups the changes for which the webhook's templates give the same text, because a template can choose a channel by `app` or by
- * `stage`. A receiver of whole events may do so by itself, and gets the folders of each stage apart.
+ * Groups the changes for which the webhook's templates render the same text, because a template can choose a channel by `app` or
+ * by `stage`. A receiver of whole events may do its own routing, so it gets the folders of each stage separately.
  */
 export function groupByRoute(changes: readonly AppChange[], sources: AppMessageSources): readonly (readonly AppChange[])[] {
   const { rule } = sources;

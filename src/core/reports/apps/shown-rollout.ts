@@ -41,7 +41,7 @@ export function buildShownRollout(changes: readonly AppChange[], context: AppRep
   });
   if (isWhole) return { rollout: reported };
   const named = nameAppsAcrossStages(stages, { bundleChanges, context });
-  // While some clusters still wait for the fix, the message must not say that the whole stage runs the fix's version.
+  // While some clusters still wait for the fix, the message must not claim that the whole stage runs the fix's version.
   const listed = event === "AppRecovered" && phase !== "ready" ? named.listed.map(stripAppVersion) : named.listed;
   const counts = rollout.bundles > 1 ? { ready: clusters.ready, total: clusters.total } : undefined;
   return { rollout: { ...reported, changes: bundleChanges }, apps: { ...named, listed, counts } };
@@ -51,7 +51,7 @@ function getFirstUnreadyCluster({ clusters }: Rollout): string {
   return clusters.failedNames[0] ?? clusters.updatingNames[0] ?? clusters.offlineNames[0] ?? "";
 }
 
-/** The folders of two stages can run on the same clusters. They are then in one pass, and are counted together. */
+/** The folders of two stages can run on the same clusters. They then have the same context, and are counted together. */
 function countClustersByContext(stages: readonly StageChanges[]): readonly ClusterCounts[] {
   return [...Map.groupBy(stages, (it) => it.context)].map(([{ targetBundles }, own]) => {
     const bundles = own.flatMap((it) => it.bundles);
@@ -78,7 +78,7 @@ function sumClusterCounts(all: readonly ClusterCounts[]): ClusterCounts {
   };
 }
 
-/** Lists each bundle once. The lists may be cut, so a count is exact only if the stages have the same bundles or few. */
+/** Lists each bundle once. The lists may be truncated, so a count is exact only if the stages have the same bundles or few. */
 function mergeChanges(all: readonly RolloutChanges[]): RolloutChanges {
   const [only] = all.length === 1 ? all : [];
   if (only !== undefined) return only;
@@ -90,7 +90,7 @@ function mergeChanges(all: readonly RolloutChanges[]): RolloutChanges {
   return { added, changed, removed: [], addedCount, changedCount, removedCount: 0 };
 }
 
-/** Apps count as ready if the present content of each is the content that last ran well. */
+/** Apps count as ready if the current content of each is the content that was last healthy. */
 function getShownPhase(changes: readonly AppChange[]): Rollout["phase"] {
   const [{ event }] = changes as [AppChange];
   if (event === "AppFailed") return "failed";

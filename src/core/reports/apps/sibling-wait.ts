@@ -21,9 +21,9 @@ import { incrementEscalations } from "../../app/extent.ts";
 import { isPager } from "../../destination/receiver.ts";
 import { type AlertOpening, avoidTakenKey, mayHaveMoved, takeOverAlert } from "./moved-alerts.ts";
 
-/** The longest wait for siblings. With storing and sending, a message is at most a minute later, and a page 15 s. */
+/** The longest wait for siblings. Including storing and sending, it delays a message by at most a minute, and a page by 15 s. */
 const waitMaxMs = { message: 58_000, alert: 11_000 };
-/** A change that has taken longer was held up by something. */
+/** A change that has taken longer than this is assumed to have been blocked. */
 const blockedAfterMs = 120_000;
 /** How long a page waits for the verdicts on other GitRepos. */
 const verdictsMs = 2_000;
@@ -33,7 +33,7 @@ interface QueuedMessage {
   readonly message: Message;
   readonly batch: ChangeBatch;
   readonly context?: AppReportContext | undefined;
-  /** Since when the news has waited for the apps of its own GitRepo. */
+  /** When the change began to wait for the other apps of its own GitRepo. */
   readonly beganMs?: number | undefined;
   /** True if the stream had no open alert before this message. */
   readonly opensAlert: boolean;
@@ -41,7 +41,10 @@ interface QueuedMessage {
   readonly isWorse: boolean;
 }
 
-/** Notes whom a message may wait for, and which alert it shares. Returns the fields by which siblings know each copy of it. */
+/**
+ * Records which siblings a message may wait for, and which alert it shares. Returns the fields that identify each copy of the
+ * message to its siblings.
+ */
 export function coordinateWithSiblings(appRecords: AppRecords, queued: QueuedMessage): readonly Partial<AppUpdate>[] {
   const { state, rule } = appRecords;
   const { stream, message, opensAlert, beganMs = message.createdMs } = queued;
@@ -51,7 +54,8 @@ export function coordinateWithSiblings(appRecords: AppRecords, queued: QueuedMes
   const isNewAlert = isPager(rule.config) && opensAlert && message.event === "AppFailed";
   if (isNewAlert) setSharedAlert(stream, chooseAlert(state, { ...part, changes: queued.batch.changes }, wait));
   setSiblingWait(stream, joins === "message" || isNewAlert ? wait : undefined);
-  // An app's own alert becomes one that is shared with nobody, to get a further key or to be taken over by another stream.
+  // Converts an app's own alert into a shared alert with one member, so that it can get another key or be taken over by another
+  // stream.
   const asShared = () => stream.sharedAlert ?? newUnsharedAlert(part, message.appUpdate?.alertKey);
   if (joins === "alert" && queued.isWorse)
     setSharedAlert(stream, { ...asShared(), escalations: incrementEscalations(stream.sharedAlert?.escalations) });
@@ -103,7 +107,7 @@ function buildSiblingWait(
   };
 }
 
-/** Which other GitRepos will meet the change's cause when they get its commit. */
+/** Which other GitRepos the change's cause will affect when they get its commit. */
 function computeReach(
   { entries, changedBy, details }: AppChange,
   context: AppReportContext | undefined,
@@ -121,20 +125,20 @@ function computeReach(
   };
 }
 
-/** The stream's own memory has the order, so the git host is not asked. "" is where a new GitRepo stands. */
+/** The order comes from the stream's journal and ledger, so the git host is not queried. "" is the commit of a new GitRepo. */
 function listCommitsBefore(
   { commit, introducedBy }: { commit: string; introducedBy: string },
   { journal, ledger }: StreamState,
 ): readonly string[] {
   const [commits, landings] = [journal.commits.map((it) => it.commit), ledger.entries.map((it) => it.commit)];
   const before = (all: readonly string[], end: string) => all.slice(0, Math.max(0, all.indexOf(end)));
-  // `introducedBy` may be a later commit, if Fleet went on before it showed what this one does.
+  // `introducedBy` may be a later commit, if Fleet advanced before it showed the effect of this one.
   const later = new Set(landings.includes(commit) ? landings.slice(landings.indexOf(commit)) : [commit]);
   const earlier = ["", ...before(commits, commits.includes(commit) ? commit : introducedBy), ...before(landings, commit)];
   return [...new Set(earlier)].filter((it) => !later.has(it));
 }
 
-/** A cache, because each of hundreds of GitRepos asks about a landing that has touched them all. */
+/** Hundreds of GitRepos may each look up a landing that has touched them all. */
 const foldersCache = new WeakMap<Landing, ReadonlySet<string>>();
 
 function getChangedFolders(landing: Landing | undefined): SiblingWait["folders"] {

@@ -14,9 +14,9 @@ interface DetectionContext {
 }
 
 /**
- * Lets the stages of an app that fail in the same way share a message. Their deadlines lie seconds or minutes apart. So once one
- * has failed, the others count as the verdict on all clusters counts them. Only a failure in `updates` has that effect, so a
- * stage that the rule refuses never opens another's alert.
+ * Lets the stages of an app that fail in the same way share a message. Their deadlines are seconds or minutes apart. So once one
+ * stage has failed, the others count as failed if the verdict on all clusters counts them. Only a failure in `updates` has that
+ * effect, so a stage that the rule rejects never opens another stage's alert.
  */
 export function addSimilarFailures(
   updates: readonly AppChange[],
@@ -32,7 +32,8 @@ export function addSimilarFailures(
     const change = own?.event === "AppFailed" ? own : anticipateFailure(instance, { leader, whole });
     return change !== undefined && isSimilarFailure(change, leader) && isReportable(change) ? [change] : [];
   });
-  // Which stage's deadline comes first is chance. So the earliest stage gives the cause, and apps that fail alike get the same.
+  // The order of the stages' deadlines is arbitrary. So the earliest stage supplies the cause, and apps with similar failures get
+  // the same one.
   similar.sort((one, other) => compareStageNames(one.after.clusterStage ?? "", other.after.clusterStage ?? ""));
   for (const ofApp of Map.groupBy(similar, (it) => it.after.identity.bundle).values())
     for (const change of ofApp) byKey.set(getAppRecordKey(change.after), copyCause(ofApp[0] ?? change, change));
@@ -43,7 +44,7 @@ function opensAlert({ event, isUpdate }: AppChange): boolean {
   return event === "AppFailed" && isUpdate !== true;
 }
 
-/** The cause of a failure that no change has brought is made of its clusters, so it differs in each stage. */
+/** The cause of a failure that no change introduced is derived from its clusters, so it differs in each stage. */
 function isSimilarFailure(change: AppChange, leader: AppChange): boolean {
   const areLater = change.details?.isLater === true && leader.details?.isLater === true;
   const isSameSeverity = change.after.failure?.harm === leader.after.failure?.harm;
@@ -55,7 +56,10 @@ function copyCause({ cause }: AppChange, change: AppChange): AppChange {
   return { ...change, cause, after: { ...change.after, failure: failure && { ...failure, cause } } };
 }
 
-/** The failure of a unit whose own grace period is not over; undefined unless the verdict on all clusters counts it as failed. */
+/**
+ * The failure of an instance whose own grace period is not over; undefined unless the verdict on all clusters counts it as
+ * failed.
+ */
 function anticipateFailure(
   { bundle, context }: AppInstance,
   { leader, whole }: { leader: AppChange; whole: AppReportContext },

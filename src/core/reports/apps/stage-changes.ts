@@ -9,10 +9,10 @@ import { type AffectedClusterFilter, listBundleSubsets } from "../changes/app-cl
 import type { AppChange, AppReportContext } from "./app-report-context.ts";
 import { unnamedStage } from "../../verdict/empty-values.ts";
 
-/** What a message says of one stage: the bundles that have its news there, and what has happened to them. */
+/** The part of a message that is about one stage: the affected bundles, and what has happened to them. */
 export interface StageChanges {
   readonly context: AppReportContext;
-  /** The stage that the clusters, a name or a folder give; "" if none does. */
+  /** The stage from the clusters, a name or a folder; "" if there is none. */
   readonly stage: string;
   readonly changes: readonly AppChange[];
   readonly bundles: readonly string[];
@@ -55,7 +55,7 @@ function computeClusterScope(changes: readonly AppChange[]): AffectedClusterFilt
   return byBundle.length === 0 ? {} : { places: Object.fromEntries(byBundle) };
 }
 
-/** Names each app once, with its stages and its version in each. `context` is the one over all clusters. */
+/** Names each app once, with its stages and its version in each. `context` is the one for all clusters. */
 export function nameAppsAcrossStages(
   stages: readonly StageChanges[],
   { bundleChanges, context }: { bundleChanges: RolloutChanges; context: AppReportContext },

@@ -5,11 +5,11 @@ import type { Rollout, TargetBundle } from "../../verdict/rollout.ts";
 import { narrowLedgerToStage } from "../changes/cluster-view.ts";
 import { type AppReportContext, type AppInstance, findAppRecord } from "./app-report-context.ts";
 
-// Each stage that clusters give is compared with records of its own, as a target would be. So a filter sees one stage at a time,
-// and a stage that is ill holds no other back. But all share the GitRepo's stream and the keys of its alerts, and what happens
-// to several stages together is one message (batches.ts).
+// Each cluster stage is compared with its own records, as a target would be. So a filter gets one stage at a time, and an
+// unhealthy stage does not delay the others. But all stages share the GitRepo's stream and its alert keys, and what happens to
+// several stages together is one message (batches.ts).
 
-/** Each bundle in each stage that it has, or may have, by `toAppRecordKey`. `whole` is the pass over all clusters. */
+/** Each bundle in each stage that it has, or may have, by `toAppRecordKey`. `whole` is the context for all clusters. */
 export function collectAppInstances(whole: AppReportContext): ReadonlyMap<string, AppInstance> {
   const instances = new Map<string, AppInstance>();
   const getBundle = (key: string) => instances.get(key)?.bundle;
@@ -21,13 +21,13 @@ export function collectAppInstances(whole: AppReportContext): ReadonlyMap<string
     const context = { ...createStageContext(whole, { clusterStage, rollout }), getBundle };
     add(context, (bundle) => bundle.isOnTarget || (!bundle.isKnown && clusterStage !== "" && mayRemain({ bundle, context })));
   }
-  // A bundle that no stage has so far is judged on all clusters.
+  // A bundle that is in no stage yet is evaluated on all clusters.
   const assigned = new Set([...instances.values()].map((it) => it.bundle.facts.name));
   add({ ...whole, getBundle }, (it) => mayBeOnTarget(it) && !assigned.has(it.facts.name));
   return instances;
 }
 
-/** True if the receiver knows the bundle in this stage. An app that has got a stage of its own is in none that clusters give. */
+/** True if the bundle was reported in this stage. An app that now has its own stage is in no cluster stage. */
 function mayRemain(instance: AppInstance): boolean {
   const reported = findAppRecord(instance);
   return (

@@ -22,8 +22,9 @@ import { groupByRoute } from "./routes.ts";
 import { buildClosingMessage } from "../commits/orphan.ts";
 import { unnamedStage } from "../../verdict/empty-values.ts";
 
-// The apps that Fleet has taken off clusters whose labels or groups changed. By then such a cluster is in another stage or
-// target, or in none. So this news goes by where the cluster was, and each message has a stream of its own, without records.
+// Reports the apps that Fleet has removed from clusters whose labels or groups changed. By then such a cluster is in another
+// stage or target, or in none. So these events are routed by where the cluster was, and each message has its own stream, without
+// records.
 
 interface UntargetedContext {
   readonly rule: Rule;
@@ -33,7 +34,7 @@ interface UntargetedContext {
   readonly rollout: () => Rollout;
 }
 
-/** A Notification that is made or resumed later than this does not get the news. */
+/** A Notification that is created or resumed later than this does not get the event. */
 const reportWindowMs = 3_600_000;
 
 /** Reports the apps as removed, or under `untargeted: failure` as failed until their clusters are back. */
@@ -62,7 +63,7 @@ function getPreviousTarget({ former }: UntargetedBundle, rule: Rule): string {
   return rule.targets.targets.find((it) => former?.targets.includes(it.name))?.name ?? "";
 }
 
-/** One message for the apps that have left the same clusters, and that the rule sends the same way. */
+/** One message for the apps that have left the same clusters, and that the rule routes the same way. */
 function buildMessages(losses: readonly UntargetedBundle[], { rule, view, memory, rollout }: UntargetedContext, now: number) {
   const [{ sinceMs, commit }] = losses as [UntargetedBundle];
   const event = rule.untargeted === "failure" ? "AppFailed" : "AppRemoved";
@@ -138,7 +139,7 @@ interface StreamClosure {
   readonly isResolved: boolean;
 }
 
-/** Closes the stream of news that no longer holds. An alert is ended first, whatever `when` says. */
+/** Closes the stream of an event that no longer applies. An alert is resolved first, regardless of `when`. */
 export function closeUntargetedStream(
   state: DeliveryState,
   { stream, rule, isResolved }: StreamClosure,
@@ -148,7 +149,7 @@ export function closeUntargetedStream(
   if (rule === null || !identity.subject.startsWith(untargetedPrefix)) return [];
   const { gitRepo, target, rollout } = buildClosingMessage(stream, { commitResults: [], pullRequests: [] }, now);
   const base = composeEventMessage({ event: "AppRemoved", target, gitRepo, key: rollout.key, startedMs: now, failure: "" }, now);
-  // The stream does not keep its apps. The GitRepo's name stands for them all, and the subject ends with the first one's Bundle.
+  // The stream does not store its apps. The GitRepo's name represents them all, and the subject ends with the first one's Bundle.
   const listed = [{ name: gitRepo.app?.name ?? gitRepo.name, namespace: "", bundle: identity.subject.split("/").at(-1) ?? "" }];
   const appNews = { alertKey: "", listed, count: 1, pushes: [], harm: "down" } as const;
   const closingFields: Pick<Message, "event" | "appUpdate"> = isResolved

@@ -9,9 +9,9 @@ import { type ComparedApp, newAppChange, compareContentWith, hashVersions, getCo
 import { getCrashLoop } from "../../verdict/bundles/bundle-problem.ts";
 import { serializeCause } from "../../released/cause.ts";
 
-// A warning says that Pods show a fault, while the app's grace period is not over. It opens no alert.
+// A warning reports a Pod problem while the app's grace period is not over. It does not open an alert.
 
-/** Warns once for each content. Only a rule that asks for warnings has them recorded. */
+/** Warns once for each content. Warnings are recorded only for a rule that subscribes to them. */
 export function detectWarning(compared: ComparedApp, context: AppReportContext): AppChange | undefined {
   const { bundle, health, reported, isNew } = compared;
   const pods = mayWarn(compared, context) ? findReportableProblem(compared) : undefined;
@@ -22,7 +22,7 @@ export function detectWarning(compared: ComparedApp, context: AppReportContext):
   const reason = { ...newReason("NotReady", context.timer.now), bundle: bundle.facts.name, message };
   // The warning puts the cause into a message that is edited in place, so no AppWaiting is needed for the same cause.
   const underWay = reported?.underWay && { stamp: bundle.facts.revision, cause: own.causeId ?? reported.underWay.cause };
-  // These are the changes whose comments show the fault.
+  // These are the changes whose comments show the problem.
   const isUnhealthy = ({ unhealthyBundles = [] }: Entry) => unhealthyBundles.some((it) => it.name === bundle.facts.name);
   return {
     ...change,
@@ -44,7 +44,7 @@ export function mayWarn({ bundle, health, reported }: ComparedApp, { appRecords 
   return appRecords.rule.events.has("AppWarning") && health.kind !== "failed" && !isWarned;
 }
 
-/** In a rollout, any fault of Pods is news. Afterwards only a crash loop is. */
+/** During a rollout, any Pod problem is reported. Afterwards only a crash loop is. */
 function findReportableProblem({ bundle, reported, isNew }: ComparedApp): PodProblem | undefined {
   const { pods, isPreexisting = true } = bundle.problem ?? {};
   const isKnownDown = reported?.failure !== undefined && reported.failure.harm !== "edited";
@@ -53,7 +53,7 @@ function findReportableProblem({ bundle, reported, isNew }: ComparedApp): PodPro
   return isNew ? pods : getCrashLoop(bundle);
 }
 
-/** Takes back the warning about an app that has no rollout, and so gets no other outcome. */
+/** Clears the warning about an app that has no rollout, and so gets no other outcome. */
 export function detectWarningRecovery(compared: ComparedApp, context: AppReportContext): AppChange | undefined {
   const { bundle, reported, isNew } = compared;
   if (reported?.warning === undefined || isNew || !bundle.isOnTarget || !context.timer.hasPassed(getCrashLoopEndMs(bundle)))
@@ -68,8 +68,8 @@ export function detectWarningRecovery(compared: ComparedApp, context: AppReportC
 }
 
 /**
- * Warns once that an app has lacked some of its Pods for the whole deadline, and takes that back when it has had them all for a
- * while. A node that reboots is back sooner. No change is cited, because the cause is mostly in the cluster.
+ * Warns once that some of an app's Pods have been unavailable for the whole deadline, and clears the warning when all have been
+ * available for a while. A node that reboots is back sooner. No change is cited, because the cause is usually in the cluster.
  */
 export function detectCapacityChange(compared: ComparedApp, context: AppReportContext): AppChange | undefined {
   const { bundle, reported, health } = compared;

@@ -10,9 +10,9 @@ import { type SelectionsByBundle, type Stage, type StagedCluster, anyApp } from 
 import { listChangedClusters } from "../../pull-requests/changed-clusters.ts";
 import { unnamedStage } from "../../verdict/empty-values.ts";
 
-// A text names only the places that it concerns: a failure its failing clusters, and a change the clusters that it has touched.
+// A text names only the affected stages and clusters: the failing clusters for a failure, and the changed clusters for a change.
 
-/** Which clusters of its bundles a text concerns. */
+/** Selects the clusters of its bundles that a text is about. */
 export interface AffectedClusterFilter {
   /** Where the bundles were changed. */
   readonly places?: SelectionsByBundle | undefined;
@@ -22,13 +22,13 @@ export interface AffectedClusterFilter {
   readonly only?: "failing" | "unready" | undefined;
 }
 
-/** A site of one bundle. `cluster` stands for all that it has. */
+/** A cluster subset of one bundle. `cluster` represents all its clusters. */
 export interface BundleSubset extends ClusterSubset {
   readonly bundle: string;
   readonly cluster: StagedCluster;
 }
 
-/** The clusters of a bundle that a text concerns; undefined if those are all. */
+/** The clusters of a bundle that pass the filter; undefined if those are all. */
 function findAffectedClusters(
   bundle: TargetBundle,
   { places, only }: AffectedClusterFilter,
@@ -48,7 +48,7 @@ function findAffectedClusters(
   return narrowed ?? (own && changed);
 }
 
-/** The stages of these bundles that a text concerns, also those that names and folders give. */
+/** Includes the stages that are derived from names and folders. */
 export function listAffectedStages(
   bundles: readonly string[],
   filter: AffectedClusterFilter,
@@ -63,15 +63,15 @@ export function listAffectedStages(
 }
 
 /**
- * The sites of a bundle that a text concerns. Trouble on one cluster is trouble in its stage, and its cause names the cluster. So
- * only other texts have parts of stages.
+ * The cluster subsets of a bundle that a text is about. A problem on one cluster counts for its whole stage, and its cause names
+ * the cluster. So only other texts have partial stages.
  */
 export function listBundleSubsets(name: string, filter: AffectedClusterFilter, rollout: Rollout): readonly BundleSubset[] {
   const bundle = rollout.targetBundles?.byName.get(name);
   if (bundle === undefined) return [];
   const stages = rollout.stages?.listForBundle(name) ?? [];
   const { name: app, stage: named } = getBundleApp(rollout.gitRepo, name);
-  // The GitRepos of other clusters may be about to bring a new app too, so its clusters are not known yet.
+  // The GitRepos of other clusters may be about to deploy a new app too, so its clusters are not known yet.
   const counted = filter.added?.some((it) => it.name === name) === true ? anyApp : app;
   const countClusters = ({ name: stage }: Stage) =>
     stage === unnamedStage || filter.only !== undefined ? 0 : (rollout.stages?.clustersOfApp?.(counted, stage).size ?? 0);
@@ -92,8 +92,8 @@ export function listBundleSubsets(name: string, filter: AffectedClusterFilter, r
 }
 
 /**
- * The site in a stage from which an app was removed. If the app still runs in that stage, it has left only those of the GitRepo's
- * clusters that lack it now.
+ * The part of a stage from which an app was removed. If the app still runs in that stage, it was removed only from those of the
+ * GitRepo's clusters that do not have it now.
  */
 export function getRemovedSubset(app: string, stage: string, { stages, targetBundles }: Rollout): ClusterSubset {
   const staying = stages?.clustersOfApp?.(app, stage) ?? new Set();
@@ -113,7 +113,7 @@ interface AppClustersContext extends AffectedClusterFilter {
   readonly nameOn: (app: NamedApp, cluster: StagedCluster) => NamedApp;
 }
 
-/** Adds to named apps the places that a text concerns, and gives each app the version that it has there. */
+/** Adds the affected stages and clusters to named apps, and gives each app the version that it has there. */
 export function addAppClusters(named: NamedApps, context: AppClustersContext): NamedApps {
   const { bundles, rollout, nameOn, places, only } = context;
   const hasParts = (name: string) => rollout.targetBundles?.byName.get(name)?.facts.parts !== undefined;
@@ -121,7 +121,7 @@ export function addAppClusters(named: NamedApps, context: AppClustersContext): N
   const removed = new Map(bundles.map((it) => [it, present.get(it)?.length === 0 ? listRemovedSubsets(it, named, context) : []]));
   const listAllSubsets = (name: string) => [...(present.get(name) ?? []), ...(removed.get(name) ?? [])];
   const isPartial = summarizeLocations(bundles.flatMap(listAllSubsets)).partly !== undefined;
-  // A text has the stage of its target or its app anyway. Such a stage becomes a place only if it cannot stand alone.
+  // A text shows the stage of its target or its app anyway. Such a stage is listed only if some stage is partly affected.
   const isStaged = (name: string) => rollout.target !== "" || getBundleApp(rollout.gitRepo, name).stage !== undefined;
   const listShownSubsets = (names: readonly string[]) => names.filter((it) => isPartial || !isStaged(it)).flatMap(listAllSubsets);
   const listBundles = ({ bundle }: NamedApp) => (bundle ? [bundle] : bundles);
@@ -133,7 +133,7 @@ export function addAppClusters(named: NamedApps, context: AppClustersContext): N
     return mergeAppSubsets([...distinct.values()].map((it) => ({ ...it, app: nameOn(app, it.cluster) })));
   });
   const subsets = listShownSubsets(bundles);
-  // Without stages, the counts of a text say where a failure or a wait is.
+  // Without stages, the counts in a text show where a failure or a wait is.
   const showsClusters = subsets.some((it) => it.stage !== unnamedStage) || (places !== undefined && only === undefined);
   const listAppSubsets = (app: NamedApp) => listShownSubsets([...listBundles(app), ...listUnlistedBundles(app, listed, context)]);
   const located = addLocations({ ...named, listed }, { subsets: showsClusters ? subsets : [], getSubsets: listAppSubsets });
@@ -156,7 +156,7 @@ function listUnlistedBundles(
   return bundles.filter((name) => isSameValue(getShown(name), getShown(bundle)) && listed.every((it) => it.bundle !== name));
 }
 
-/** The stages from which a change has taken a bundle. They have no cluster left that could show it. */
+/** The stages from which a change has removed a bundle. They have no cluster left that could show it. */
 function listRemovedSubsets(bundle: string, named: NamedApps, { places, rollout }: AppClustersContext): readonly ClusterSubset[] {
   const { stages = [], partly } = places?.[bundle] ?? {};
   const app = named.listed.find((it) => it.bundle === bundle);

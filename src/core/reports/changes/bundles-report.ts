@@ -94,7 +94,7 @@ export function getBundlesFingerprint({ rollout, journal }: Sources): string | u
   const bundles = listSortedBundles(rollout);
   const isSeveral = targetBundles.byName.size > 1;
   if (phase === "deploying" && !isSeveral && !bundles.some(hasVariants)) return undefined;
-  // After a success, a bundle that is not ready for a moment is no news.
+  // After a success, a bundle that is briefly not ready is not reported.
   const hasRun = journal.commits.at(-1)?.outcome === "ran";
   const getState = (it: TargetBundle) => [
     hasRun && it.phase === "deploying" ? "ready" : it.phase,
@@ -128,7 +128,7 @@ export function getCausesFingerprint(rollout: Rollout): string | undefined {
 }
 
 function listSortedBundles({ targetBundles }: Rollout): readonly TargetBundle[] {
-  // A Bundle that was deleted by hand comes to no further cluster.
+  // A manually deleted Bundle is not deployed to any additional cluster.
   const isPresent = (it: TargetBundle) => (it.record.isTombstone === true ? it.isOnTarget : mayBeOnTarget(it));
   const bundles = [...(targetBundles?.byName.values() ?? [])].filter(isPresent);
   return bundles.sort((one, other) => (one.facts.name < other.facts.name ? -1 : 1));
@@ -168,8 +168,8 @@ function describeContent(bundles: readonly TargetBundle[], params: Sources): Des
 }
 
 /**
- * Identifies the content of the bundles; undefined while it is not known. A bundle that fails, or that Fleet holds back from some
- * clusters, may lack its digest for a long time. Its revision is used instead.
+ * Identifies the content of the bundles; undefined while it is not known. A bundle that fails, or that Fleet delays for some
+ * clusters, may have no digest for a long time. Its revision is used instead.
  */
 function fingerprintContent(bundles: readonly TargetBundle[]): string | undefined {
   if (bundles.some((it) => !it.isKnown && it.phase !== "failed" && (!it.isChanged || hasVariants(it)))) return undefined;

@@ -8,8 +8,8 @@ import type { BundleFacts, Rollout, TargetBundle } from "../../verdict/rollout.t
 import { addValueTagImages } from "./versions.ts";
 import type { SelectionsByBundle, Stage, StagedCluster } from "../../verdict/stage.ts";
 
-// Versions differ between the parts of a bundle. These functions show the bundles as one cluster has them, so that the code which
-// finds a version needs to know nothing of parts.
+// Versions differ between the parts of a bundle. These functions narrow the bundles to what one cluster has, so that the code
+// which finds a version does not have to handle parts.
 
 interface Sources {
   readonly rollout: Rollout;
@@ -51,7 +51,7 @@ interface Change {
   readonly places?: SelectionsByBundle | undefined;
 }
 
-/** What has happened to some bundles. Each part that was touched is compared with what its own clusters had. */
+/** What has happened to some bundles. Each changed part is compared with what its own clusters had. */
 export function computeChangesByPart(change: Change, sources: Sources): RolloutChanges {
   const whole = computeChanges(change, sources);
   const compareByPart = (found: BundleChange): BundleChange => {
@@ -76,7 +76,7 @@ function computeChanges({ names, before }: Change, sources: Sources): RolloutCha
   );
 }
 
-/** Joins what has happened to one bundle in several places. `each` is never empty. */
+/** Merges the changes of one bundle on several sets of clusters. `each` is never empty. */
 export function mergeBundleChanges(each: readonly BundleChange[]): BundleChange {
   const [{ places: _places, images: _images, chartVersion: _chartVersion, ...first }] = each as [BundleChange];
   const join = (sides: readonly string[]) => [...new Set(sides)].filter(Boolean).sort().join(", ");

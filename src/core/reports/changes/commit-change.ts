@@ -9,7 +9,8 @@ import type { MessageParams, ReportContext } from "../context.ts";
 import { hasLedgerUpdates } from "./pull-request-updates.ts";
 import { isNoChangeToBlame } from "../../pull-requests/job-culprits.ts";
 
-// Fleet gives every GitRepo of a repository every commit. These functions find whether a message brings a change, and whose.
+// Fleet passes every commit of a repository to all its GitRepos. These functions determine whether a message reports a change,
+// and of which commit.
 
 export interface CommitChange {
   /** The value of `rollout.changed` in the message. */
@@ -26,7 +27,7 @@ export function computeCommitChange(params: MessageParams): CommitChange {
   const includesReplaced = listUnreportedChanges(seenCommits, event).length > 0;
   const isSuccess = event === "GitRepoReady";
   const arrivesNow = rollout.changed || (isSuccess && (hasRecoveredChanges(journal.commits) || hasUnreportedChange(seenCommits)));
-  // The outcome of a change that was replaced too soon comes with this commit's outcome, unless an earlier mark shows it.
+  // The outcome of a change that was replaced too soon is reported with this commit's outcome, unless an earlier mark shows it.
   const isMarkedEarlier = isSuccess && getDestinationTraits(rule.config.type).marksCommits && isRunAlreadyMarked(journal.commits);
   const changed = arrivesNow || (includesReplaced && event !== "GitRepoDeploying" && !isMarkedEarlier);
   const isForwards = rolledBackFrom === "" && admission.relation !== "diverged";
@@ -37,7 +38,7 @@ export function computeCommitChange(params: MessageParams): CommitChange {
   return { changed, includesReplaced, isUnchanged: isQuiet && isForwards && isAsBefore };
 }
 
-/** True if `unchanged: skip` leaves the message out. An outcome is still sent if the receiver waits for one. */
+/** True if `unchanged: skip` suppresses the message. An outcome is still sent if the receiver shows a state that needs one. */
 export function isSkippedAsUnchanged(params: MessageParams, { rollout, commitResults, isUnchanged }: Message): boolean {
   const { rule, received, journal, event, isRestated } = params;
   if (rule.unchanged !== "skip" || isRestated || hasLedgerUpdates(params)) return false;
@@ -48,7 +49,7 @@ export function isSkippedAsUnchanged(params: MessageParams, { rollout, commitRes
   return isUnchanged === true && commitResults.length === 0 && listPossiblePositions(received).every((it) => isShown(it.event));
 }
 
-/** The commits of the journal, as if the messages that wait under `order: every` had arrived. */
+/** The commits of the journal, as if the messages queued under `order: every` had been delivered. */
 function listCommitsAfterQueue(
   { stream, rule }: Omit<ReportContext, "rollout">,
   seenCommits: readonly SeenCommit[],
@@ -71,16 +72,16 @@ function hasRecoveredChanges(seenCommits: readonly SeenCommit[]): boolean {
   return listCommitsSinceLastRun(seenCommits).some((it) => it.change === "some");
 }
 
-/** True if the current commit was seen to change something, and its outcome is still to be reported. */
+/** True if the current commit is known to change something, and its outcome is still to be reported. */
 function hasUnreportedChange(seenCommits: readonly SeenCommit[]): boolean {
   const last = seenCommits.at(-1);
   return last?.change === "some" && last.isRecovery !== true && !isDeliveredOrSkipped(last);
 }
 
 /**
- * True if an earlier commit's mark already tells that the replaced changes ran. For example, A changes the app, and has run
- * when B replaces it. A has a mark, which says "Deployed" or is about to. If neither B nor a commit in between changed anything,
- * B says "No changes", and does not report A's change a second time.
+ * True if an earlier commit's mark already shows that the replaced changes ran. For example, A changes the app, and has run when
+ * B replaces it. A's mark shows "Deployed", or is about to. If neither B nor a commit in between changed anything, B shows "No
+ * changes", and does not report A's change a second time.
  */
 function isRunAlreadyMarked(seenCommits: readonly SeenCommit[]): boolean {
   const ran = seenCommits.slice(0, -1).findLast(hasCommitRun);
@@ -91,7 +92,7 @@ function wasReported(seenCommit: SeenCommit, event: EventType): boolean {
   return isDeliveredOrSkipped(seenCommit) || (event === "GitRepoWaiting" && seenCommit.shows === "waiting");
 }
 
-/** Fills `Message.blamed`, or takes the blame from the commit at which a Job first failed. null: not known yet. */
+/** Sets `Message.blamed`, or removes the blame from the commit at which a Job first failed. null: not known yet. */
 export function addBlamedCommits(params: MessageParams, message: Message, graph: CommitGraph): Message | null {
   const { event, rollout, commitResults } = message;
   if (rollout.failure !== null && isNoChangeToBlame(params.ledger, params.rollout)) {

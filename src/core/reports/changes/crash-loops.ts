@@ -16,7 +16,7 @@ import { maySelectionsOverlap } from "../../verdict/bundles/cluster-selection.ts
 import { getCrashLoop } from "../../verdict/bundles/bundle-problem.ts";
 
 // A crash loop reaches its deadline only after many minutes, because its Pods are ready between the crashes. Until then, the
-// comment of the change that brought those Pods has a warning in place of its success.
+// comment of the change that created those Pods shows a warning instead of its success.
 
 export function updateCrashWarnings(ledger: Ledger, { targetBundles }: Rollout, now: number): Ledger {
   if (targetBundles === undefined) return ledger;

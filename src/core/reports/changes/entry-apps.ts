@@ -30,8 +30,8 @@ import type { LedgerContext } from "./evaluate-entries.ts";
 type Sources = Pick<MessageParams, "rollout" | "ledger" | "journal">;
 
 /**
- * Notes the apps of each pull request until it has its outcome, and of each push if `namesPushes`. `before` is the ledger before
- * this pass.
+ * Records the apps of each pull request until it has its outcome, and of each push if `namesPushes`. `before` is the ledger
+ * before this evaluation.
  */
 export function recordEntryApps(
   before: Ledger,
@@ -53,14 +53,14 @@ export function recordEntryApps(
   });
 }
 
-/** True if the entry got its final state before this pass, or with another commit than Fleet's current one. */
+/** True if the entry got its final state before this evaluation, or with another commit than Fleet's current one. */
 function hasEarlierOutcome({ state, version }: Entry, before: Ledger, { key }: Rollout): boolean {
   return !isEntryOpen(state) && (version <= before.version || state.commit !== key.commit);
 }
 
 /**
- * Names the apps of an entry whose commit came and ran while the git host gave no answer. Fleet shows only the versions of a later
- * commit by now, so the apps get none.
+ * Records the apps of an entry whose commit arrived and ran while the git host was unavailable. Fleet shows only the versions of
+ * a later commit by now, so the apps get none.
  */
 function recordAppsLate(entry: Entry, sources: Sources): Entry {
   const { rollout } = sources;
@@ -72,26 +72,26 @@ function recordAppsLate(entry: Entry, sources: Sources): Entry {
 }
 
 function mustKeepApps({ content, state, version, details, bundles }: Entry, before: Ledger): boolean {
-  // A change that has left every bundle as it was is still about the apps that have its files.
+  // A change that left every bundle unchanged still belongs to the apps that contain its files.
   if (bundles?.length === 0) return true;
   // A landing that undoes this change can bring back an app that the change removed, or remove an app that it added.
   if (content === "undone" && state.status !== "changed") return true;
-  // An upgrade of Signalman must not write the status of a failure again, only because it gives an app another name.
+  // An upgrade of Signalman must not rewrite the status of a failure only because an app's name is different now.
   return state.status !== "open" && version <= before.version && isLegacyData(details.apps);
 }
 
-/** True if the entry had failed before this pass, and has got no new state since. */
+/** True if the entry had failed before this evaluation, and has had no new state since. */
 function isStillFailed({ commit, number, state, version }: Entry, before: Ledger): boolean {
   const previous = before.entries.find((it) => it.commit === commit && it.number === number);
   return state.status === "failed" && previous?.state.status === "failed" && version <= before.version;
 }
 
-/** Fleet's Job for a later commit hides the versions of an open entry's apps for a moment. */
+/** Fleet's Job for a later commit briefly hides the versions of an open entry's apps. */
 function areVersionsHidden({ state, pendingMatch }: Entry, { targetBundles }: Rollout): boolean {
   return isEntryOpen(state) && pendingMatch === undefined && targetBundles?.isWritten === false;
 }
 
-/** Of a change in trouble, only the apps that have the trouble are named. */
+/** For an unhealthy change, only the unhealthy apps are named. */
 function selectBundlesToName(entry: Entry, rollout: Rollout): readonly string[] {
   const { status, jobError, by } = entry.state;
   if (status === "failed" && jobError !== undefined) return findEntryUnreadableBundles(entry, rollout);
@@ -114,12 +114,12 @@ function recordApps(entry: Entry, { bundles, before }: { bundles: readonly strin
   const { status, changedSince, wasDeployed } = entry.state;
   const isEdited = changedSince !== undefined || (wasDeployed === true && entry.content !== "whole");
   const ownChanges = correctByRunningImages(entry, sources);
-  // A change that was replaced names the version that is deployed instead, which a later change has moved.
+  // A replaced change shows the version that a later change deployed instead.
   const changes = (status === "changed" ? getRolloutChanges(sources) : undefined) ?? ownChanges ?? getRolloutChanges(sources);
   const getPreviousName = (bundle: string) => findRemovedAppName(bundle, { entry, before });
   const listedMax = status === "failed" ? failedAppsMax : undefined;
   const located = nameAppsWithClusters({ bundles, changes, getPreviousName, listedMax, ...getClusterFilter(entry) }, sources);
-  // An app that a later change has removed has no cluster left that could name its stages.
+  // An app that a later change has removed has no cluster left from which its stages could be read.
   const isGone = bundles.length > 0 && bundles.every((it) => sources.rollout.targetBundles?.byName.has(it) !== true);
   const on = located.on ?? (isGone ? entry.details.apps?.on : undefined);
   const current = keepPreviousWording(on === undefined ? located : { ...located, on }, entry, before);
@@ -130,7 +130,10 @@ function recordApps(entry: Entry, { bundles, before }: { bundles: readonly strin
     : withEntryDetails(entry, { apps, ...(ownChanges && { changes: ownChanges }) });
 }
 
-/** After an entry's first outcome, the rollout's changes may be those of later commits. They do not show whether it moved a version. */
+/**
+ * After an entry's first outcome, the rollout's changes may belong to later commits. They do not show whether it changed a
+ * version.
+ */
 function keepPreviousWording(apps: NamedApps, entry: Entry, { entries }: Ledger): NamedApps {
   const previous = entries.find((it) => getEntryId(it) === getEntryId(entry) && it.state.status !== "open")?.details.apps;
   const applyWording = ({ keepsVersion: _keepsVersion, ...app }: NamedApp): NamedApp =>
@@ -144,7 +147,7 @@ function getClusterFilter({ places, state: { status, jobError, wait }, details }
   return { places, only: status === "open" && (wait ?? details.cause?.podFault) !== undefined ? "unready" : undefined };
 }
 
-/** The apps of one change fail within seconds of each other. All but the first are reported together, after this time. */
+/** The apps of one change fail within seconds of each other. All but the first are reported together, after this delay. */
 const moreAppsDelayMs = 15_000;
 
 export function listMoreAppsDueMs({ entries }: Ledger): readonly number[] {
@@ -153,7 +156,9 @@ export function listMoreAppsDueMs({ entries }: Ledger): readonly number[] {
   );
 }
 
-/** Adds newly failed apps and stages to a failed entry, which makes the entry news again. An app that was fixed since stays listed. */
+/**
+ * Adds newly failed apps and stages to a failed entry, which is then reported again. An app that was fixed since stays listed.
+ */
 function addNewlyFailedApps(entry: Entry, before: Ledger, sources: Sources & { readonly now: number }): Entry {
   const { rollout, ledger, now } = sources;
   const { state } = entry;
@@ -167,7 +172,7 @@ function addNewlyFailedApps(entry: Entry, before: Ledger, sources: Sources & { r
   const mayGrow = now >= state.ms + moreAppsDelayMs;
   const next = recordApps(entry, { bundles: [...new Set([...named, ...(mayGrow ? failing : [])])], before }, sources);
   const growth = countApps(next.details.apps) - countApps(apps);
-  // An upgrade of Signalman must not write a failure again, only because it can name the stage now.
+  // An upgrade of Signalman must not rewrite a failure only because it can name the stage now.
   if (growth === 0 && apps?.on === undefined && next.details.apps?.on !== undefined) return entry;
   const hasSpread =
     growth === 0 && isBroken && next.details.apps?.on?.stages.some((it) => apps?.on?.stages.includes(it) !== true);
@@ -179,7 +184,7 @@ function countApps(apps: NamedApps | undefined): number {
   return (apps?.listed.length ?? 0) + (apps?.more ?? 0);
 }
 
-/** True if the app fails with the entry's change as its last, and that change has not run well there before. */
+/** True if the app fails, the entry is its last change, and that change has never been healthy there. */
 function hasBroken(entry: Entry, { name, bundle, during }: FailedApp, { entries }: Ledger): boolean {
   const lastChange = entries.findLast((it) => it.bundles?.includes(name) === true && !isEntryAbsent(it));
   const isLast = entry.bundles?.includes(name) === true && lastChange?.introducedBy === entry.introducedBy;
@@ -190,14 +195,13 @@ function isLegacyData(apps: NamedApps | undefined): boolean {
   return apps?.listed.every((it) => it.bundle === undefined) === true;
 }
 
-/** The app name of a removed bundle. The ledger forgets the bundle before the removal has its outcome, but the entry keeps it. */
+/** The ledger drops a removed bundle before the removal has its outcome, but the entry keeps the app's name. */
 function findRemovedAppName(bundle: string, { entry, before }: { entry: Entry; before: Ledger }): AppName | undefined {
   const app =
     before.bundles?.find((it) => it.name === bundle)?.app ?? entry.details.apps?.listed.find((it) => it.bundle === bundle);
   return app && { name: app.name, ...(app.stage && { stage: app.stage }) };
 }
 
-/** True if a later commit has changed one of the entry's bundles again. */
 function isChangedAgainLater(entry: Entry, { ledger: { entries }, rollout }: Sources): boolean {
   const isLater = (it: Entry) => it.introducedBy !== entry.introducedBy && it.impact === "own" && !isEntryAbsent(it);
   const later = entry.introducedBy === rollout.key.commit ? [] : entries.slice(entries.indexOf(entry)).filter(isLater);
@@ -232,8 +236,8 @@ function listChangedBundles(entry: Entry, rollout: Rollout): readonly string[] {
 }
 
 /**
- * Corrects the entry's changes by the images that run, because the changes can be final before the Pods are ready. If the entry
- * came with Fleet's commit and the commit before has run, the rollout's changes are used.
+ * Corrects the entry's changes with the images that run, because the changes can be final before the Pods are ready. If the entry
+ * arrived with Fleet's commit and the previous commit has run, the rollout's changes are used.
  */
 function correctByRunningImages({ details: { changes }, introducedBy }: Entry, sources: Sources): RolloutChanges | undefined {
   const { rollout, journal } = sources;

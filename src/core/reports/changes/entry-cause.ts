@@ -23,14 +23,16 @@ import { getFailureCause } from "../../message/sentences/failure-sentence.ts";
 
 const causeMax = 240;
 
-/** Notes on each open entry what is wrong with its own change. The text stays, so that a comment keeps it after a correction. */
+/**
+ * Records on each open entry what is wrong with its own change. The text is kept, so that a comment still shows it after a fix.
+ */
 export function recordEntryCauses(ledger: Ledger, rollout: Rollout): Ledger {
   // While Fleet applies a commit, and just after a start, a cause can be missing although nothing has changed.
   const isCauseKnown = rollout.awaitsCause !== true && rollout.targetBundles?.isComplete === true;
   return mapEntries(ledger, (entry) => {
     if (!isEntryOpen(entry.state) || isEntryAbsent(entry)) return entry;
     const found = findCurrentCause(entry, rollout, isCauseKnown);
-    // Once a later change has overwritten some of the entry's lines, a new cause may be the fault of that later change.
+    // Once a later change has overwritten some of the entry's lines, a new cause may belong to that later change.
     const isOwn = entry.content === "whole" || found?.text === entry.details.cause?.text;
     const kept = entry.details.cause && (isCauseKnown ? { text: entry.details.cause.text } : entry.details.cause);
     const cause = (isOwn && found) || kept;
@@ -53,7 +55,7 @@ function findCurrentCause(entry: Entry, rollout: Rollout, isCauseKnown: boolean)
   return cause && { text: shortenCause(serializeCause(cause)) };
 }
 
-/** The entry's bundle that is in trouble now. A bundle with a fault of Pods is preferred, as that explains the most. */
+/** The entry's bundle that is unhealthy now. A bundle with a Pod failure is preferred, as that explains the most. */
 export function findUnhealthyBundle({ unhealthyBundles = [] }: Entry, { targetBundles }: Rollout): TargetBundle | undefined {
   const bundles = unhealthyBundles
     .flatMap((it) => targetBundles?.byName.get(it.name) ?? [])
@@ -61,7 +63,7 @@ export function findUnhealthyBundle({ unhealthyBundles = [] }: Entry, { targetBu
   return bundles.find((it) => it.problem?.pods !== undefined) ?? bundles[0];
 }
 
-/** Shortens a cause to one line without restart counts. A crashing Pod restarts for ever, and each count would cost a write. */
+/** Shortens a cause to one line without restart counts. A crashing Pod keeps restarting, and each count would cost a write. */
 export function shortenCause(text: string): string {
   return truncateError(stripRestartCount(toOneLine(splitKubectlHint(text)[0])), causeMax);
 }

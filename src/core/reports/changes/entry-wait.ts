@@ -16,12 +16,12 @@ import { getWaitingTimes } from "../waiting.ts";
 import { shortenCause, getEntryVerdict } from "./entry-cause.ts";
 import { usesBundleOutcomes, mayShowProgress } from "./pull-request-updates.ts";
 
-// A rollout's waiting text starts again with each commit, and ends when any bundle fails. So each entry records what its own
-// bundles wait for. That is reported to the entry's author after two minutes, and again only if the cause changes.
+// A rollout's waiting text restarts with each commit, and ends when any bundle fails. So each entry records what its own bundles
+// wait for. That is reported to the entry's author after two minutes, and again only if the cause changes.
 
 type WaitContext = ReportContext & { readonly now: number };
 
-/** A new cause waits for this share of the entry's age, so that a day of changing causes costs some thirty writes. */
+/** A new cause is delayed by this fraction of the entry's age, so that a day of changing causes costs about thirty writes. */
 const pauseRatio = 0.2;
 
 function reportsWaits(rule: Rule): boolean {
@@ -88,13 +88,13 @@ function shouldReportWait({ reason, ms }: EntryWait, entry: Entry, rollout: Roll
     entry.details.cause?.podFault !== undefined && isPodCause(reason),
     isPodCause(reportedReason ?? ""),
   ];
-  // A crashing Pod shows no fault between its crashes.
+  // A crashing Pod shows no failure between its crashes.
   if (isPodFault !== wasPodFault) return isPodFault;
   const isOther = reportedReason === undefined || (reason !== "" && stripPodCounts(reason) !== stripPodCounts(reportedReason));
   return isOther && ms >= getDueMs(entry, rollout);
 }
 
-/** Says what the entry waits for; undefined if its outcome is near, or Fleet's Job is about to show its bundles. */
+/** Describes what the entry waits for; undefined if its outcome is near, or Fleet's Job is about to write its bundles. */
 function describeWait(
   entry: Entry,
   { ledger, rollout }: { ledger: Ledger; rollout: Rollout },

@@ -43,7 +43,7 @@ export interface LedgerContext extends ReportContext {
   readonly now: number;
 }
 
-/** Gives the entries the states that follow from the rollout of Fleet's current commit. null: an answer is missing. */
+/** Updates the entries' states from the rollout of Fleet's current commit. null: a git query is pending. */
 export function evaluateEntries(arrived: Ledger, context: LedgerContext): Ledger | null {
   const { rule, rollout, now } = context;
   const { targetBundles } = rollout;
@@ -63,7 +63,7 @@ export function evaluateEntries(arrived: Ledger, context: LedgerContext): Ledger
   return targetBundles?.isWritten === true ? recordUnhealthyBundles(evaluated, targetBundles, getNumberPrefix(rule)) : evaluated;
 }
 
-/** The Job's error is cut to this length, because each entry that is held up stores a copy. */
+/** The Job's error is truncated to this length, because each blocked entry stores a copy. */
 const jobErrorMax = 500;
 
 function getFailedJob(
@@ -85,7 +85,7 @@ export function getStageNames({ rule, rollout: { target, gitRepo } }: LedgerCont
   return { own: target || (gitRepo.app?.stage ?? ""), others };
 }
 
-/** Finds the entries that are blamed for a failure, and then the entries that are held up by it. */
+/** Finds the entries that are blamed for a failure, and then the entries that it blocks. */
 function applyFailures(ledger: Ledger, context: LedgerContext): Ledger {
   const { rule, rollout } = context;
   const { failure } = rollout;
@@ -107,7 +107,7 @@ function applyFailures(ledger: Ledger, context: LedgerContext): Ledger {
 
 /**
  * Gives the changes that Fleet applied before its Job failed the failures of their apps. They would otherwise stay pending until
- * the Job is repaired. `applyJobFailure` has left only such changes open.
+ * the Job is fixed. `applyJobFailure` has left only such changes open.
  */
 function applyFailuresBeforeJob(ledger: Ledger, context: LedgerContext): Ledger {
   const { rule, rollout } = context;
@@ -126,7 +126,7 @@ function applyFailuresBeforeJob(ledger: Ledger, context: LedgerContext): Ledger 
 
 /**
  * Updates the image tags from Helm values after a success. A GitRepo with a bundle that stays unhealthy has no success, so the
- * tags of its other bundles are also updated during a standing failure.
+ * tags of its other bundles are also updated during a pre-existing failure.
  */
 function updateValueTags(ledger: Ledger, rollout: Rollout): Ledger {
   const { phase, failure, bundles, targetBundles } = rollout;
@@ -139,14 +139,14 @@ function updateValueTags(ledger: Ledger, rollout: Rollout): Ledger {
   return tags === ledger.tags ? ledger : { ...ledger, tags };
 }
 
-/** Gives an entry its success once its own bundles are ready, as the next commit may come before the whole GitRepo is ready. */
+/** Gives an entry its success once its own bundles are ready, as the next commit may arrive before the whole GitRepo is ready. */
 function applySuccesses(ledger: Ledger, snapshot: TargetSnapshot, context: LedgerContext): Ledger | null {
   const { rule, rollout } = context;
   const { phase, targetBundles, clusters } = rollout;
   const isByBundle = usesBundleOutcomes(rule);
   // Every bundle looks ready while the GitRepo has no cluster.
   const mayRunInPart = phase !== "ready" && isByBundle && clusters.total > 0;
-  // If every cluster runs the former commit, the journal gives that commit its success.
+  // If every cluster runs the previous commit, the journal gives that commit its success.
   const isShown = targetBundles?.isSettled === true || (rollout.failure?.kind === "job" && rollout.previous === undefined);
   const part = mayRunInPart && isShown && targetBundles ? describePartialSuccess(targetBundles, ledger, context) : undefined;
   if (phase !== "ready" && part === undefined) return ledger;
@@ -173,13 +173,13 @@ function describePartialSuccess(
     (runsWithCommit(entry, name) || (byName.get(name)?.isHealthyAfterJobFailure === true && isIntact(entry, ledger)));
   const hasFailed = (it: TargetBundle) => (isSettled ? it.phase === "failed" && !it.isSkipped : it.failed !== undefined);
   const failing = [...byName].flatMap(([name, it]) => (hasFailed(it) ? name : [])).sort();
-  // A change that was reverted in its own poll has had no impact, but its revert is under way until its bundles run.
+  // A change that was reverted within the same poll has had no impact, but its revert is pending until its bundles run.
   const awaitsBundles = ({ impact, state }: Entry) => impact === "own" || state.isRevertPending === true;
   return {
     hasSettled: (entry) =>
       awaitsBundles(entry) && entry.pendingMatch === undefined && getEntryBundles(entry)?.every((it) => runs(entry, it)) === true,
     getOtherFailingApps: (entry) => {
-      // The entry's own app can fail in another stage. It must not be called an app that the entry did not change.
+      // The entry's own app can fail in another stage. It must not be listed as an app that the entry did not change.
       const others = failing.filter((it) => getEntryBundles(entry)?.includes(it) !== true);
       return others.length === 0 ? undefined : toAppNames(others, createAppResolver(rollout, ledger));
     },
@@ -187,8 +187,8 @@ function describePartialSuccess(
 }
 
 /**
- * True if an open change, and each later one of its bundles, has all its lines. The ledger counts lines in Fleet's commit, and only
- * then is that count also true of the older commit that the clusters run behind a failed Job.
+ * True if an open change, and each later change of its bundles, has all its lines. The ledger counts lines in Fleet's commit.
+ * Only in this case does that count also apply to the older commit that the clusters still run after a failed Job.
  */
 function isIntact(entry: Entry, { entries }: Ledger): boolean {
   const since = entries.slice(entries.findIndex((it) => getEntryId(it) === getEntryId(entry)));
@@ -200,7 +200,6 @@ function toAppNames(bundles: readonly string[], { getOwnName }: AppResolver): En
   return { count: bundles.length, names: bundles.slice(0, limits.namesInDescriptionMax).map((it) => getOwnName(it).name) };
 }
 
-/** The failure of each of these bundles by itself. */
 function toBundleFailures(verdicts: ReturnType<typeof listBundleVerdicts>, context: LedgerContext): readonly FailureSnapshot[] {
   const { rule } = context;
   return verdicts.flatMap(({ bundle: { facts, isChanged }, verdict }) => {
@@ -234,7 +233,7 @@ function toFailureSnapshot(
     preexistingSinceMs,
     causeCommit,
     hasOpenChange,
-    // If every cluster runs the previous commit, that commit may count as deployed in a moment.
+    // If every cluster runs the previous commit, that commit may soon count as deployed.
     onlyCommits: findUnappliedCommits(journal, rollout) ?? (previous?.hasSettled === false ? new Set([key.commit]) : undefined),
     failedNames: clusters.failedNames,
     isUnaffected: (entry) =>
@@ -242,7 +241,7 @@ function toFailureSnapshot(
   };
 }
 
-/** For each commit whose landings are gone, how Fleet left it: by rollback, rewrite or switch. null: an answer is missing. */
+/** For each commit whose landings are gone, how Fleet left it: by rollback, rewrite or switch. null: a git query is pending. */
 function classifyRollbacks(
   commit: string,
   { entries }: Ledger,

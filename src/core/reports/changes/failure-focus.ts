@@ -22,7 +22,7 @@ export function selectFailureFocus({ rule: { config }, rollout, ledger, received
   const isKnown = acknowledged?.commit === key.commit && isFailureEvent(acknowledged.event);
   const quoted = isGitRepoFailure(failure) ? undefined : failed.find((it) => isQuoted(it, failure));
   const unreported = failed.find((it) => !reported.has(it.name));
-  // A commit's own failure goes first. Any other follows in a message of its own.
+  // A commit's own failure is reported first. Any other follows in a separate message.
   const isOwnFirst = !isKnown && (failure.standingSinceMs === undefined || isGitRepoFailure(failure));
   const first = isOwnFirst ? quoted : (unreported ?? quoted);
   if (first === undefined || rollout.bundles < 2)
@@ -49,7 +49,8 @@ function listReportedFailing({ failing, hasOpenFailure }: ReceivedState, rollout
 }
 
 /**
- * The next value of `ReceivedState.failing`: a bundle that has run well, or is gone, can be news again. undefined if it stays.
+ * The next value of `ReceivedState.failing`; undefined if it is unchanged. A bundle that has recovered or is gone is removed, so
+ * that its next failure is reported.
  */
 export function pruneFailingBundles({ stream, rule, rollout }: ReportContext): readonly string[] | undefined {
   const { targetBundles } = rollout;
@@ -64,13 +65,13 @@ export function pruneFailingBundles({ stream, rule, rollout }: ReportContext): r
 /** The pause between messages when many bundles fail one after the other, as on an unhealthy cluster. */
 const massFailurePauseMs = 60_000;
 
-/** The earliest time for the message about a further failure. */
+/** The earliest time for the message about an additional failure. */
 export function getNextFailureDueMs({ stream, rule }: Omit<ReportContext, "rollout">, { failing }: FailureFocus): number {
   const lastMs = (rule.order === "every" ? stream.queue.at(-1)?.createdMs : undefined) ?? stream.lastSentMs;
   return failing.length > limits.namesInDescriptionMax + 1 ? lastMs + massFailurePauseMs : 0;
 }
 
-/** The rollout with the failure of the first named bundle in front. */
+/** Makes the failure of the first named bundle the rollout's main failure. */
 export function applyFailureFocus(rollout: Rollout, focus: FailureFocus | undefined): Rollout {
   const { failure, workloadUrl: _workloadUrl, ...rest } = rollout;
   const [first] = focus?.named ?? [];
@@ -78,7 +79,7 @@ export function applyFailureFocus(rollout: Rollout, focus: FailureFocus | undefi
   if (first === undefined || !own?.failure || failure === null || isQuoted(first, failure)) return rollout;
   const others = own.failure.kind === "cluster" ? failure.clusters.filter((it) => it.bundle !== first.name) : [];
   const clusters = [...own.failure.clusters, ...others].slice(0, limits.listedClustersMax);
-  // The verdict on one bundle does not know that the commit's change fails or waits in another bundle.
+  // The verdict on one bundle does not show that the commit's change fails or waits in another bundle.
   const isChangeOpen = failure.standingSinceMs === undefined || failure.hasOpenChange === true;
   const commitFlags = {
     ...(isChangeOpen && { hasOpenChange: true as const }),

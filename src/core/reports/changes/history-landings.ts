@@ -18,10 +18,12 @@ import type { MessageParams } from "../context.ts";
 import { resolvePullRequests, selectUpdatedEntries, stripPullRequestState } from "./pull-request-updates.ts";
 import type { BundlesReport } from "../../message/history/bundles-report.ts";
 
-/** The most pushes whose title is fetched, as after a restart. Each costs a request, so older pushes go without a title. */
+/**
+ * The maximum number of pushes whose title is fetched, as after a restart. Each costs a request, so older pushes get no title.
+ */
 const fetchedPushesMax = 10;
 
-/** What a history reads from the ledger beside the message's pull requests. null: an answer is missing. */
+/** What a history reads from the ledger in addition to the message's pull requests. null: a git query is pending. */
 export function collectHistoryLandings(
   params: MessageParams,
   message: Message,
@@ -30,7 +32,7 @@ export function collectHistoryLandings(
   const { ledger, rollout, journal } = params;
   const { listed, others } = selectUpdatedEntries(params);
   const updates = [...listed, ...others];
-  // After a gap, Fleet's ids show what all the unlisted commits did together. Only a landing's files say what it did itself.
+  // After a gap, Fleet's ids show the combined effect of all unlisted commits. Only a landing's files show its own effect.
   const touches = (entry: Entry) =>
     hasLedgerGap(params) ? mayAffectGitRepo(entry.location) : mayHaveChanged(entry) && !changesNoBundle(entry);
   // A commit without a change continues the previous rollout, so the history keeps that rollout's last change.
@@ -80,7 +82,7 @@ export function collectHistoryLandings(
 }
 
 /**
- * The entries that the bundles' histories list. A change that has failed and lost lines is left out until it has its final state,
+ * The entries that the bundles' histories list. A change that has failed and lost lines is omitted until it has its final state,
  * so that no bundle lists it as running.
  */
 function selectBundleEntries({ ledger, received, rollout }: MessageParams): readonly Entry[] {
@@ -94,12 +96,14 @@ function selectBundleEntries({ ledger, received, rollout }: MessageParams): read
   });
 }
 
-/** True if the ledger has passed commits that it could not list, or has just begun. */
+/** True if the ledger has skipped commits that it could not list, or has just been created. */
 export function hasLedgerGap({ ledger, received }: Pick<MessageParams, "ledger" | "received">): boolean {
   return (ledger.gapVersion ?? 0) > received.reportedVersion;
 }
 
-/** The newest landing that changed the target. Among landings that came together, one in the GitRepo's folders is preferred. */
+/**
+ * The newest landing that changed the target. Among landings that arrived together, one in the GitRepo's folders is preferred.
+ */
 function findLastChange(params: MessageParams): Entry | undefined {
   const { ledger, rollout } = params;
   if (ledger.commit !== rollout.key.commit) return undefined;

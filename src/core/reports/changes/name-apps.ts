@@ -91,7 +91,7 @@ export function listFailingBundleNames(rollout: Rollout): readonly string[] {
 
 interface NamingOptions {
   readonly bundles: readonly string[];
-  /** The number of all bundles, if the list is cut. */
+  /** The number of all bundles, if the list is truncated. */
   readonly count?: number | undefined;
   readonly listedMax?: number | undefined;
   readonly changes: RolloutChanges | undefined;
@@ -113,7 +113,7 @@ export function nameBundleApps({ bundles, count = bundles.length, ...options }: 
   });
 }
 
-/** Like `nameBundleApps`, with the places that the text concerns and the versions there. */
+/** Like `nameBundleApps`, with the stages and clusters that the text is about, and the versions there. */
 export function nameAppsWithClusters(
   { places, only, ...options }: NamingOptions & AffectedClusterFilter,
   sources: Sources,
@@ -137,7 +137,7 @@ export function nameAppsWithClusters(
   });
 }
 
-/** The stages that a message about a rollout concerns. If Fleet cannot apply the commit, it blocks all of them. */
+/** The stages that a message about a rollout affects. A commit that Fleet cannot apply blocks all of them. */
 export function listMessageStages({ event, rollout: { changes }, endsFailure }: Message, { rollout }: Sources): readonly Stage[] {
   const all = rollout.stages?.all ?? [];
   if (all.length < 2 || endsFailure === true || getBlockingFailure(rollout) !== null) return all;

@@ -29,7 +29,7 @@ import type { MessageParams } from "../context.ts";
 import { needsPullRequestList } from "../../delivery/stream/received.ts";
 import { collectPushers } from "./pushers.ts";
 
-// News is the difference between the ledger and what was reported to the receiver. These functions put it into a message.
+// An update is a difference between the ledger and what was reported to the receiver. These functions add updates to a message.
 
 const listingEvents: readonly EventType[] = [
   "GitRepoWaiting",
@@ -39,10 +39,9 @@ const listingEvents: readonly EventType[] = [
   "GitRepoRolledBack",
 ];
 
-/** A cache, because every pass asks, and the answer costs up to five evaluations of `when`. */
+/** Every evaluation needs this result, which costs up to five evaluations of `when`. */
 const listingRuleCache = new WeakMap<Rule, boolean>();
 
-/** True if some message of the rule can name pull requests. */
 export function canListPullRequests(rule: Rule): boolean {
   if (!getDestinationTraits(rule.config.type).namesPullRequests) return false;
   const names =
@@ -79,7 +78,7 @@ function showsEntryStatus({ config }: Rule): boolean {
   return marksCommits || keepsRow;
 }
 
-/** True if a change of this target has a state that was not reported yet, and that the rollout's event can bring. */
+/** True if a change of this target has a state that was not reported yet, and that the rollout's event can report. */
 export function hasLedgerUpdates({
   rule,
   rollout,
@@ -114,7 +113,7 @@ export function hasLatePullRequests({
   return ledger.entries.some((it) => it.number !== 0 && isEntryWanted(it, rule) && isUnlisted(it));
 }
 
-/** Adds the pull requests, and the results of their commits. null: an answer is missing. */
+/** Adds the pull requests, and the results of their commits. null: a git query is pending. */
 export function addPullRequestUpdates(params: MessageParams, message: Message, graph: CommitGraph): Message | null {
   const { rule, ledger, event } = params;
   const { marksCommits, repeatsMessage } = getDestinationTraits(rule.config.type);
@@ -175,13 +174,13 @@ function selectListedEntries(
 ): readonly Entry[] {
   const isShown = showsEntryStatus(rule);
   if (event === "GitRepoRolledBack") return entries.filter((it) => it.state.status === "rolledBack" && isUpdated(it));
-  // A message about another bundle's outcome has acknowledged the entries that were open then, without reporting them.
+  // A message about another bundle's outcome acknowledged the entries that were open then, without reporting them.
   const isUnreported = ({ bundles, state }: Entry) =>
     event === "GitRepoWaiting" && bundles !== undefined && rollout.startedMs - state.ms < rule.timing.notReadyDeadlineMs;
   const present = entries.filter(
     (it) => !isEntryAbsent(it) && (!isShown || (it.state.changedSince === undefined && (isUpdated(it) || isUnreported(it)))),
   );
-  // A list has each pull request once, also if it fails and recovers later.
+  // A list includes each pull request only once, even if it fails and recovers later.
   if (event === "GitRepoReady")
     return present.filter(
       (it) => isEntrySuccessful(it.state) && (isShown || (it.firstSuccess?.version ?? 0) > received.reportedVersion),
@@ -199,7 +198,9 @@ function selectListedEntries(
   return failed.length > 0 ? failed : affected.filter((it) => it.state.status === "heldUp");
 }
 
-/** True if only other bundles have a fault of Pods. That is reported at once, but not to a pull request whose Pods just start. */
+/**
+ * True if only other bundles have a Pod failure. That is reported immediately, but not to a pull request whose Pods are starting.
+ */
 function isUnaffectedByCause({ bundles }: Entry, rollout: Rollout): boolean {
   const own = bundles?.flatMap((it) => rollout.targetBundles?.byName.get(it) ?? []);
   const isHealthy = (bundle: TargetBundle) =>
@@ -233,7 +234,7 @@ export function listSettlingPullRequests(
   return entries.filter((it) => isEntryOpen(it.state) && mayShowProgress(it, rule) && runs(it)).map((it) => it.number);
 }
 
-/** The pull requests among the entries. null: an answer is missing. */
+/** The pull requests among the entries, with their details. null: a git query is pending. */
 export function resolvePullRequests(entries: readonly Entry[], graph: CommitGraph): readonly NamedPullRequest[] | null {
   const found = entries.flatMap((entry) => {
     const { number, commit, pullRequest, impact, state } = entry;
@@ -255,8 +256,8 @@ export function resolvePullRequests(entries: readonly Entry[], graph: CommitGrap
 }
 
 /**
- * Corrects the successes among the results by the ledger. In git, a later commit contains an earlier one even after a revert, so
- * only the earlier commit's lines show whether it shares the success.
+ * Corrects the successes among the results. In git, a later commit contains an earlier one even after a revert, so only the
+ * earlier commit's lines show whether it shares the success.
  */
 export function correctResultsByLedger(commitResults: readonly CommitResult[], { entries }: Ledger): readonly CommitResult[] {
   return commitResults.map((result) => {
@@ -281,8 +282,8 @@ function listSkippedMergeResults(entries: readonly Entry[], { stream, rollout }:
   const shown = new Map(stream.journal.commits.map((it) => [it.commit, it]));
   return entries.flatMap(({ number, commit, state }): readonly CommitResult[] => {
     const seenCommit = shown.get(commit);
-    // The journal gives the results of its own commits, but cannot know that a change is back.
-    // The `wait` command gives a push without a status the success of a later commit, and cannot know of its trouble.
+    // The journal provides the results of its own commits, but does not record that a change was restored. The `wait` command
+    // gives a push without a status the success of a later commit, and would miss its failure.
     const needsResult = number !== 0 || (state.status === "changed" && !isEntrySuccessful(state));
     const isNew = seenCommit === undefined ? needsResult : showsNotDeployed(seenCommit) && isEntrySuccessful(state);
     const result = toCommitResult(state, rollout);

@@ -10,7 +10,10 @@ import { type LastRun, applyBundleDiff } from "../../delivery/stream/last-run.ts
 import type { MessageParams } from "../context.ts";
 import { listBundlesOnTarget, addValueTagImages } from "./versions.ts";
 
-/** Carries `lastRun` from a stream's journal, `before`, into the next one. Returns `journal` itself if it needs no change. */
+/**
+ * Copies `lastRun` from a stream's journal, `before`, into the next one, and updates it. Returns the same journal if it is
+ * unchanged.
+ */
 export function updateLastRun(journal: Journal, { before, rollout }: { before: Journal; rollout: Rollout }): Journal {
   const stored = mergePartialRun(before.lastRun ?? createInitialRun(before, rollout), rollout.key.commit);
   const run = recordPartialRun(trackTouchedBundles(stored, { runs: before.runs, rollout }), rollout);
@@ -19,7 +22,7 @@ export function updateLastRun(journal: Journal, { before, rollout }: { before: J
   let lastRun = run;
   if (rollout.phase === "ready")
     lastRun = { previous, bundles: snapshotBundles(rollout, run), changes: computeChanges(run, rollout) };
-  // Every cluster has turned out to run the former commit, while Fleet's current commit has failed.
+  // Every cluster has turned out to run the previous commit, while Fleet's current commit has failed.
   else if (hasAnotherRun) lastRun = { previous, bundles: snapshotBundles(rollout, run), touched: [] };
   return isSameRun(lastRun, journal.lastRun) ? journal : { ...journal, lastRun };
 }
@@ -49,9 +52,9 @@ export function getRolloutChanges({
   return changes && addValueTagImages(changes, { rollout, ledger });
 }
 
-/** Adds the bundles that go with a deleted GitRepo, or with a target's last cluster. */
+/** Adds the bundles that are removed with a deleted GitRepo, or with a target's last cluster. */
 export function addRemovedBundles(message: Message, { runs, lastRun }: Journal): Message {
-  // Before the first success, nothing was noted of the bundles that are there.
+  // Before the first success, the existing bundles were not recorded.
   if (runs === "" || lastRun?.bundles === undefined) return message;
   const changes = computeChangesSince({ bundles: lastRun.bundles, touched: [] }, new Map());
   return { ...message, rollout: { ...message.rollout, changes } };
@@ -65,8 +68,8 @@ function createInitialRun(journal: Journal, { gitRepo, bundles, startedMs, targe
 }
 
 /**
- * Notes what the commits after the running one do. Fleet's ids forget a change once it has run, also if its commit never got an
- * outcome. `keepsResources` follows what the agents have applied, because they go by that when the bundle is removed.
+ * Records what the commits after the running one change. Fleet's ids stop showing a change once it has run, even if its commit
+ * never got an outcome. `keepsResources` follows what the agents have applied, because they use that when the bundle is removed.
  */
 function trackTouchedBundles(run: LastRun, { runs, rollout }: { runs: string; rollout: Rollout }): LastRun {
   const { previous, bundles, touched, beside } = run;
@@ -88,7 +91,7 @@ function trackTouchedBundles(run: LastRun, { runs, rollout }: { runs: string; ro
 }
 
 /**
- * Notes the bundles that were deployed or removed while another bundle fails. A GitRepo with an unhealthy bundle may have no
+ * Records the bundles that were deployed or removed while another bundle fails. A GitRepo with an unhealthy bundle may have no
  * success for weeks, and its other bundles get new versions meanwhile.
  */
 function recordPartialRun(run: LastRun, { phase, key, targetBundles }: Rollout): LastRun {
@@ -133,7 +136,7 @@ function snapshotBundles(rollout: Rollout, run: LastRun): readonly BundleFacts[]
   return isSameValue(bundles, run.bundles) ? run.bundles : bundles;
 }
 
-/** A stored value lacks the fields that are undefined, so the fields are compared one by one. */
+/** A stored value omits the fields that are undefined, so the fields are compared one by one. */
 function isSameRun(one: LastRun, other: LastRun | undefined): boolean {
   return (
     other !== undefined &&

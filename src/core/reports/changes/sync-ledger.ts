@@ -37,16 +37,16 @@ import { clearInitialUnrelated, clearUnrelatedWhileBlocked } from "./unrelated-l
 
 export interface LedgerSyncResult {
   readonly ledger: Ledger;
-  /** True if an answer of the git host is missing, so that the ledger has not reached Fleet's commit. */
+  /** True if a git query is pending, so that the ledger has not reached Fleet's commit. */
   readonly isBehind: boolean;
 }
 
-/** Takes the stream's ledger through the commits of the journal that it has not seen, up to the rollout. */
+/** Advances the stream's ledger through the journal's commits that it has not processed, up to the rollout. */
 export function syncLedger(context: LedgerContext): LedgerSyncResult {
   const { stream, rule, journal, graph } = context;
   let { ledger } = stream;
   if (!canListPullRequests(rule) || graph.preview !== undefined) {
-    // If the rule asks for pull requests one day, they count from the commit that runs then.
+    // If the rule later enables pull requests, they are counted from the commit that runs then.
     const { runs } = journal;
     return {
       ledger:
@@ -70,9 +70,7 @@ export function syncLedger(context: LedgerContext): LedgerSyncResult {
   return { ledger: recordEntryApps(stream.ledger, { ...context, ledger }, hasAppScope(rule)), isBehind: false };
 }
 
-/**
- * Turns pushes into pull requests that the host has named late. After a restart, the host is asked only about the newest push.
- */
+/** Converts pushes into the pull requests that the host linked late. After a restart, only the newest push is queried. */
 function linkLateLandings(ledger: Ledger, { graph, now }: LedgerContext): Ledger {
   return ledger.entries.reduce((named, { number, commit, state }) => {
     const isRecent = commit === ledger.commit && (state.status === "open" || now - state.ms < limits.commitUnknownForNowMs);
@@ -81,19 +79,16 @@ function linkLateLandings(ledger: Ledger, { graph, now }: LedgerContext): Ledger
   }, ledger);
 }
 
-/** The commits that the ledger must go through: from its own commit, or from an earlier one since proved to run everywhere. */
+/** Starts at the ledger's own commit, or at an earlier one that has since been proven to run everywhere. */
 function listUnprocessedCommits({ commit, runs }: Ledger, { commits, runs: running }: Journal): readonly SeenCommit[] {
   if (commit === "") return commits;
   const isProvenToRun = (it: SeenCommit) => it.commit === running && running !== runs && it.outcome === "ran";
   const first = commits.findIndex((it) => it.commit === commit || isProvenToRun(it));
-  // A journal that an earlier release has stored may lack the ledger's commit. Its other commits may be older than that.
+  // A journal from an earlier release may not contain the ledger's commit. Its other commits may be older than that.
   return first === -1 ? commits.slice(-1) : commits.slice(first);
 }
 
-/**
- * Moves the ledger to the turn's commit. "later": the move is left to the next commit or a later pass. null: an answer of the git
- * host is missing.
- */
+/** "later": the move is deferred to the next commit or a later evaluation. null: a git query is pending. */
 function moveLedgerTo(seenCommit: SeenCommit, ledger: Ledger, context: LedgerContext): Ledger | "later" | null {
   const { stream, rule, rollout, journal, graph, now } = context;
   const isCurrent = seenCommit === journal.commits.at(-1);
@@ -102,7 +97,7 @@ function moveLedgerTo(seenCommit: SeenCommit, ledger: Ledger, context: LedgerCon
   if (countsWithNextCommit || (isDeploying && isSkippedForNow(seenCommit, ledger, context))) return "later";
   const move = findLandingsDelta(ledger.commit, seenCommit.commit, graph);
   if (move === "unknownYet") return null;
-  // A destination on the git host may still be given access, and then gets all the landings that it missed. So the ledger gives
+  // A destination on the git host may still be granted access, and then gets all the landings that it missed. So the ledger gives
   // them up only once the success was reported without them.
   const mayGiveUp = isOnHost(rule.config) ? hasCommitRun(seenCommit) && isDeliveredOrSkipped(seenCommit) : !isDeploying;
   if (move === "unknownEver" && !mayGiveUp) return "later";
@@ -122,13 +117,14 @@ function moveLedgerTo(seenCommit: SeenCommit, ledger: Ledger, context: LedgerCon
 }
 
 /**
- * Under `unchanged: skip`, the ledger ignores a deploying commit that has changed nothing so far, unless an author may have news.
+ * Under `unchanged: skip`, the ledger ignores a deploying commit that has changed nothing so far, unless an entry may have an
+ * update.
  */
 function isSkippedForNow(seenCommit: SeenCommit, ledger: Ledger, context: LedgerContext): boolean {
   const { rule, rollout } = context;
-  // A change that waits for its own bundles must not wait for other bundles, only because a commit without changes came.
+  // A change that waits for its own bundles must not wait for other bundles only because a commit without changes arrived.
   const open = ledger.entries.filter((it) => it.state.status === "open");
-  // Nor may it miss a sign of its failure, or it would turn green when it is corrected.
+  // The change must not miss a sign of its failure either, or it would succeed when a later change corrects it.
   const showsProblem = () => [...(rollout.targetBundles?.byName.values() ?? [])].some((it) => it.problem !== undefined);
   const mayHaveUpdates = open.length > 0 && ((usesBundleOutcomes(rule) && areChangesKnown(rollout)) || showsProblem());
   return rule.unchanged === "skip" && seenCommit.change !== "some" && !mayHaveUpdates && !isJobSlow(context);
@@ -144,13 +140,13 @@ function findLandingsDelta(base: string, head: string, graph: CommitGraph): Land
   const move = { gained: gained.landings, lost: lost.landings, isExact: lost.root === gained.root };
   const isShorter = gained.root !== head || lost.root !== base;
   if (move.isExact || !isShorter || gained.root === "" || lost.root === "") return move;
-  // The lists begin at different commits if Fleet was pinned into a merged branch. The way between those two closes the gap.
+  // The lists begin at different commits if Fleet was pinned into a merged branch. The delta between those two closes the gap.
   const between = findLandingsDelta(lost.root, gained.root, graph);
   if (between === "unknownYet") return between;
   return between === "unknownEver" ? move : { ...move, between, isExact: between.isExact };
 }
 
-/** Gives the entries the states that follow from what Fleet did with the turn's commit. null: an answer is missing. */
+/** Updates the entries' states from what Fleet did with this commit. null: a git query is pending. */
 function evaluateCommit(seenCommit: SeenCommit, arrived: Ledger, context: LedgerContext): Ledger | null {
   const { rule, rollout, journal, now } = context;
   const { commit } = seenCommit;
@@ -175,7 +171,7 @@ function evaluateCommit(seenCommit: SeenCommit, arrived: Ledger, context: Ledger
   const hasSettled = (it: Entry) => !usesBundleOutcomes(rule) || maySharePastSuccess(it, ledger, target);
   const unreported = { ...withAllClustersReady(snapshot), getRollbackFrom: () => undefined, hasSettled };
   const ran = ledger.runs === commit ? ledger : { ...applySuccess(ledger, unreported, getNumberPrefix(rule)), runs: commit };
-  // Until a commit is replaced, `when` may still let its success through.
+  // Until a commit is replaced, `when` may still accept its success.
   return seenCommit.isSkipped === true && seenCommit.shows !== "ended"
     ? suppressEntryUpdates(ran, { commit, isFilteredOut: true })
     : ran;
@@ -187,13 +183,13 @@ function applyOutages(ledger: Ledger, { rollout: { gitRepo, targetBundles }, gra
     : ledger;
 }
 
-/** If Fleet cannot show what its commit changes, files in these places count as a change. A slow Job may still show it. */
+/** If Fleet cannot show what its commit changes, files in these locations count as a change. A slow Job may still show it. */
 function getImpactLocations(context: LedgerContext): readonly FileLocation[] {
   if (context.rollout.failure?.kind === "job") return ["inside", "unclear"];
   return isJobSlow(context) ? ["inside"] : [];
 }
 
-/** After an upgrade from a version without a ledger, keeps the states that the old version reported from being news again. */
+/** After an upgrade from a version without a ledger, prevents a second report of the states that the old version reported. */
 function suppressLegacyUpdates(
   seenCommit: SeenCommit,
   ledger: Ledger,
@@ -239,11 +235,11 @@ function applyObservedChange(
 ): Ledger {
   if (change === undefined || (change === "none" && !isFinal)) return ledger;
   const updated = assignImpacts(ledger, { ...observed, change });
-  // Under `unchanged: skip` such entries are never reported, and their files show that a rollback does not affect them.
-  // A bystander has its word already. It stays, or its commit would be cited in its place.
+  // Under `unchanged: skip` such entries are never reported, and their files show that a rollback does not affect them. An entry
+  // that is already "unchanged" is kept, or its commit would be cited instead of it.
   const isSkipped = ({ impact, location, state }: Entry) =>
     impact === "none" && !mayAffectGitRepo(location) && state.status !== "unchanged";
-  // A status by app must know of such a commit that it changed nothing.
+  // A per-app status needs the entry, as evidence that the commit changed nothing.
   if (rule.unchanged !== "skip" || hasAppScope(rule) || !updated.entries.some(isSkipped)) return updated;
   return { ...updated, entries: updated.entries.filter((it) => !isSkipped(it)) };
 }

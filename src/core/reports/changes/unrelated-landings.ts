@@ -10,22 +10,22 @@ import { isWebhook } from "../../destination/kinds.ts";
 import { getBlockingFailure } from "../../app/health.ts";
 import { findUnappliedCommits } from "./unapplied.ts";
 
-// Usually Fleet's ids show whether a landing has changed a GitRepo. They cannot if the GitRepo is new, because all its ids are new,
-// or if it is blocked or has no cluster, because it gets none. Then the files decide, and a landing outside the GitRepo is
-// "unchanged" at once.
+// Usually Fleet's ids show whether a landing has changed a GitRepo. They cannot if the GitRepo is new, because all its ids are
+// new, or if it is blocked or has no cluster, because it gets none. The files are used instead, and a landing outside the GitRepo
+// is "unchanged" immediately.
 
 type Context = Pick<MessageParams, "rule" | "rollout" | "journal">;
 
-/** Clears the landing of the commit at which a ledger begins, unless it has files in the GitRepo's folders. */
+/** Marks the landing of a ledger's first commit as "unchanged", unless it has files in the GitRepo's folders. */
 export function clearInitialUnrelated(ledger: Ledger, snapshot: TargetSnapshot, context: Context): Ledger {
-  // A file outside all apps may be shared. That is too little to cite its author, but too much to write "No changes".
+  // A file outside all apps may be shared. That is too little evidence to cite its author, but too much to write "No changes".
   const skipsUnchanged = context.rule.unchanged === "skip" || isWebhook(context.rule.config);
   const staysUnreported = (it: Entry) => skipsUnchanged && it.pendingMatch?.folders.includes(anyFolder) === false;
   const isUnrelated = (it: Entry) => (it.location === "unclear" ? staysUnreported(it) : !mayAffectGitRepo(it.location));
   return marksWholeGitRepo(context) ? ledger : markUnchanged(ledger, snapshot, isUnrelated);
 }
 
-/** True while a GitRepo can deploy nothing, and in the attempt after a failed Job, whose ids also show what had been held up. */
+/** True while a GitRepo can deploy nothing, and in the attempt after a failed Job, whose ids also include the blocked changes. */
 export function isOrWasBlocked(rollout: MessageParams["rollout"]): boolean {
   return isBlocked(rollout) || rollout.clusters.total === 0 || rollout.followsFailedJob === true;
 }
@@ -34,12 +34,12 @@ function isBlocked(rollout: MessageParams["rollout"]): boolean {
   return rollout.failure?.isStall === true || (!rollout.applied && getBlockingFailure(rollout) !== null);
 }
 
-/** True if a failure has ended with a commit that gave no cluster new work. The journal takes that commit for the fix. */
+/** True if a failure has recovered with a commit that changed no cluster. The journal treats that commit as the fix. */
 function isPresumedFix({ rollout, journal }: Context): boolean {
   return journal.commits.at(-1)?.isRecovery === true && !rollout.changed;
 }
 
-/** Clears the landings that plainly belong to something else, if they come with a block of the GitRepo, or as a failure ends. */
+/** Marks clearly unrelated landings as "unchanged", if they arrive while the GitRepo is blocked, or as a failure recovers. */
 export function clearUnrelatedWhileBlocked(ledger: Ledger, snapshot: TargetSnapshot, context: Context): Ledger {
   const { rollout, journal } = context;
   const arrivedWhileBlocked =
@@ -51,7 +51,7 @@ export function clearUnrelatedWhileBlocked(ledger: Ledger, snapshot: TargetSnaps
     : ledger;
 }
 
-/** True if a commit's mark is about more than its own files: about the whole GitRepo, or about a pinned release. */
+/** True if a commit's mark covers more than its own files: the whole GitRepo, or a pinned release. */
 function marksWholeGitRepo({ rule, rollout }: Context): boolean {
   return getDestinationTraits(rule.config.type).marksCommits && (!hasAppScope(rule) || rollout.gitRepo.revision !== "");
 }

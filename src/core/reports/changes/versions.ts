@@ -18,7 +18,7 @@ import { isInStageFile } from "../../pull-requests/bundle-tags.ts";
 
 type Sources = Pick<MessageParams, "rollout" | "ledger">;
 
-/** The versions of Fleet's commit on the target; undefined until its objects show all of that commit. */
+/** The versions of Fleet's commit on the target; undefined until Fleet's objects fully reflect that commit. */
 export function listRolloutVersions({
   rollout,
   ledger,
@@ -62,7 +62,7 @@ export function addValueTagImages(changes: RolloutChanges, sources: Sources): Ro
     const findTags = (bundles: readonly BundleTags[]) => bundles.find((it) => it.name === change.name)?.tags ?? [];
     const added = findTags(now).filter((tag) => !findTags(before).some((it) => isSameVersion(it, tag)));
     const replaced = findTags(before).filter((tag) => !findTags(now).some((it) => isSameVersion(it, tag)));
-    // A tag that the diff removed counts as this target's former tag only if the diff removed no other tag of that image.
+    // A tag that the diff removed counts as this target's previous tag only if the diff removed no other tag of that image.
     const removed = normalizeVersions(edits?.removed ?? []);
     const isSole = (tag: Version) => removed.filter((it) => it.name === tag.name).length === 1;
     const { gitRepo, target, targetBundles } = sources.rollout;
@@ -77,7 +77,7 @@ export function addValueTagImages(changes: RolloutChanges, sources: Sources): Ro
   return { ...changes, added: changes.added.map(correct), changed: changes.changed.map(correct) };
 }
 
-/** The chart versions of a HelmOp, which has them in place of a commit. A version range is left out. */
+/** The chart versions of a HelmOp, which has them instead of a commit. A version range is omitted. */
 function listChartVersions({ gitRepo, key }: Rollout): readonly Version[] {
   const name = gitRepo.repo.split(/[/ ]/).at(-1) ?? "";
   return key.commit

@@ -69,11 +69,11 @@ describe("another GitRepo's row in a pull request's comment", () => {
     [{ status: "failed", sharedWith: ["#4"] }, "failed", "❌ Failed (in one rollout with #4) c5"],
     [{ status: "failed" }, "inProgress", "⏳ c4 failed; Fleet moved on to another commit c5"],
     [{ status: "heldUp", by: ["#12"] }, "failed", "⚠️ Blocked by #12 c5"],
-  ])("shows the open word %j with the newest rollout, which is %s", (state, latest, label) => {
+  ])("shows the open status %j with the newest rollout, which is %s", (state, latest, label) => {
     expect(labelOf(otherRow(sampleEntry(3, state), { row: row({ state: latest, commit: "c5" }) }))).toBe(label);
   });
 
-  test("is missing if that GitRepo lacks the pull request, or did not ask for its outcome", () => {
+  test("is missing if that GitRepo does not have the pull request, or is not subscribed to its outcome", () => {
     expect([sampleEntry(4, {}), sampleEntry(3, {}, { isFilteredOut: true })].map((it) => otherRow(it))).toEqual([
       undefined,
       undefined,
@@ -115,7 +115,7 @@ describe("another GitRepo's row in a pull request's comment", () => {
     ["vacant", false],
     ["unreported", false],
     ["moved", false],
-  ] as const)("stays if its stream is muted or removed, and is left out for other orphans: %s", (orphanedFor, isShown) => {
+  ] as const)("stays if its stream is muted or removed, and is omitted for other orphans: %s", (orphanedFor, isShown) => {
     expect(otherRow(deployed, { orphanedFor }) !== undefined).toBe(isShown);
   });
 

@@ -59,14 +59,14 @@ function markIfRemoved(row: CommentRow): CommentRow {
   return isRemoving ? { ...row, state: "removed", detail: getKeptResourcesDetail(row) } : row;
 }
 
-/** False for a state that the sibling stream would not write itself. Nothing would correct that row later. */
+/** False for a state that the sibling stream would not write itself, because nothing would correct that row later. */
 function isShown(entry: Entry, { rule, journal, reportedVersion, queue }: StreamState): boolean {
   if (entry.state.status === "open") return mayShowProgress(entry, rule);
   const isSkipped = entry.version > reportedVersion && queue.length === 0 && journal.commits.at(-1)?.isSkipped === true;
   return isEntryWanted({ impact: getReportedImpact(entry) }, rule) && entry.isFilteredOut !== true && !isSkipped;
 }
 
-/** Adds the link to the board. The board does not know an application's commits, so the link of such a row has no commit. */
+/** The board does not have an application's commits, so the link of such a row has no commit. */
 function addBoardLink(row: CommentRow, { rule, identity }: StreamState): CommentRow {
   const commit = parseSubjectSourceName(identity.subject) === undefined ? row.commit : "";
   const link = buildBoardLink(rule ?? {}, { ...row, commit });
@@ -81,8 +81,8 @@ function toRunningRow(row: CommentRow | null): CommentRow | null {
 }
 
 /**
- * Prefers the row that is in flight or ready to leave. So one edit shows all rows that are due, and two streams that send at the
- * same time do not undo each other's row.
+ * Prefers the row that is in flight or ready to be sent. So one edit shows all rows that are due, and two streams that send at
+ * the same time do not undo each other's row.
  */
 function getLatestRow({ head, queue, row, orphanedFor }: StreamState): CommentRow | null {
   const [message] = queue;

@@ -48,7 +48,7 @@ export function buildEntryRow(reported: ReportedEntry, latest: CommentRow, deplo
     return { ...latest, changed: entryCells.changed, detail: latest.detail ?? overtaken };
   }
   if (latest.state !== "failed") return null;
-  // Another change is blamed for the failure. Without a row, the comment would turn green for the other stages.
+  // Another change is blamed for the failure. Without a row, the comment would show success because of the other stages.
   if (status === "open") return { ...buildBaseRow(state, latest), state: "inProgress", ready: 0, changed: entryCells.changed };
   return {
     ...latest,
@@ -62,7 +62,7 @@ function buildBaseRow({ commit, ready, total, offline, ms: updatedMs }: TargetSn
   return { gitRepo, target, commit, rolledBackTo: "", ...counts, failureMessage: "", changed: true, updatedMs };
 }
 
-/** An outcome is a past fact, and keeps the commit, the counts and the time that it had. */
+/** An outcome keeps the commit, the counts and the time at which it happened. */
 function buildOutcomeRow(state: EntryState, latest: CommentRow): CommentRow {
   const { status, commit, isRevertPending, rollback, failure, isSuperseded, changedSince, otherFailingApps, crash } = state;
   const { count: offline = 0, names: offlineNames = [] } = state.offline ?? {};
@@ -87,12 +87,12 @@ function buildOutcomeRow(state: EntryState, latest: CommentRow): CommentRow {
   };
 }
 
-/** The detail of a row that says only its cause, which is a text of `serializeCause`. */
+/** The detail of a row that shows only its cause, which is a text from `serializeCause`. */
 function toCauseDetail(cause: string): RowDetail {
   return toWaitingDetail({ prefix: "", cause: parseOptionalCause(cause) });
 }
 
-/** Narrows a stream's row to one pull request. Only a pull request in `owners` gets `changes` and `needsAnnouncement`. */
+/** Only a pull request in `owners` gets `changes` and `needsAnnouncement`. */
 export function narrowRowToPullRequest(whole: CommentRow, stream: StreamState, number: number): CommentRow {
   const { rule, ledger } = stream;
   const entry = ledger.entries.find((it) => it.number === number);
@@ -112,7 +112,7 @@ export function narrowRowToPullRequest(whole: CommentRow, stream: StreamState, n
   );
 }
 
-/** Adds the app names for the Bundles in the row's texts. The stream also knows the name of an app that was removed. */
+/** Adds the app names for the Bundles in the row's texts. The stream also has the name of an app that was removed. */
 function addAppNames(row: CommentRow, { app, ledger, journal }: StreamState): CommentRow {
   const findName = (known: readonly BundleFacts[] | undefined, bundle: string) =>
     known?.find((it) => it.name === bundle)?.app?.name;
@@ -178,7 +178,7 @@ function applyEntryBundles(whole: CommentRow, { entries }: Ledger, number: numbe
   return { ...row, owners: together.map((it) => it.number), changes: isOvertaken ? undefined : entry.details.changes };
 }
 
-/** A move out of `paths` looks harmless in a diff. The row says that it has uninstalled the app, in place of a success. */
+/** A move out of `paths` looks harmless in a diff. Instead of a success, the row shows that the move has uninstalled the app. */
 function applyFolderMoves(row: CommentRow, entry: Entry | undefined): CommentRow {
   const { removed = [], added = [] } = entry?.details.changes ?? {};
   if (entry?.details.movedOut === undefined || row.state !== "deployed") return row;

@@ -34,7 +34,7 @@ test.each<[string, Partial<MessageRollout>, boolean]>([
   expect(buildMessageRow(createSampleMessage("GitRepoFailed", { rollout })).owners).toEqual(isOwn ? [12] : undefined);
 });
 
-test("a row is alarming only for its owner, and only if its own target asks for that", () => {
+test("a row is alarming only for its owner, and only if its own target enables that", () => {
   const row = sampleRow({ state: "failed", owners: [12] });
   const isAlarming = (number: number, announceFailures?: boolean) => {
     const rule = sampleRule("pullRequestComment", { config: { type: "pullRequestComment", body: "", announceFailures } });
@@ -64,7 +64,7 @@ test("a row's error names its bundle, or what a failed Job has uninstalled", () 
   );
 });
 
-test("a success names the offline clusters that it leaves out", () => {
+test("a success names the offline clusters that it excludes", () => {
   const message = createSampleMessage("GitRepoReady");
   const clusters = { ...message.rollout.clusters, offline: 1, offlineNames: ["c10"] };
   expect(formatFullRowLabel(buildMessageRow({ ...message, rollout: { ...message.rollout, clusters } }))).toBe(

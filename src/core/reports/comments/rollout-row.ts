@@ -45,7 +45,7 @@ export function getRowDetail(message: Message): RowDetail | undefined {
   return preexisting && { kind: "standing", ...preexisting };
 }
 
-/** With `keepResources`, Fleet leaves a bundle's resources running when its GitRepo or target goes. */
+/** With `keepResources`, Fleet leaves a bundle's resources running when its GitRepo or target is removed. */
 export function getKeptResourcesDetail({ changes }: Pick<MessageRollout, "changes">): RowDetail | undefined {
   const names = changes?.removed.filter((it) => it.keepsResources).map((it) => it.app?.name ?? it.name) ?? [];
   if (names.length === 0) return undefined;
@@ -57,7 +57,7 @@ function findRowOwners(message: Message): Pick<CommentRow, "owners" | "changes">
   const owners = message.pullRequests.filter((it) => isOwner(it, message)).map((it) => it.number);
   const { changes, failure } = message.rollout;
   if (owners.length === 0) return {};
-  // The changes of a rollback or of a GitRepo's removal are not what its pull requests did. Nor are those of a later commit.
+  // The changes of a rollback, of a GitRepo's removal or of a later commit were not made by these pull requests.
   const isTheirs = !undoEvents.has(message.event) && failure?.standingSinceMs === undefined;
   return changes !== undefined && isTheirs ? { owners, changes } : { owners };
 }
@@ -72,13 +72,13 @@ function isOwner(pullRequest: NamedPullRequest, message: Message): boolean {
   return changed || (failure !== null && !applied);
 }
 
-/** True if a new failure is known to be in bundles that the rollout left alone. A removal can break any bundle. */
+/** True if a new failure is known to be in bundles that the rollout did not change. A removal can break any bundle. */
 function failsInOtherBundles({ failure, changes }: MessageRollout): boolean {
   if (failure === null || failure.standingSinceMs !== undefined || failure.clusters.length === 0 || changes === undefined)
     return false;
   const own = new Set([...changes.added, ...changes.changed].map((it) => it.name));
   const isWhole = own.size > 0 && own.size === changes.addedCount + changes.changedCount + changes.removedCount;
-  // A message lists only a few failures. If they are all of one cluster, further bundles may fail there.
+  // A message lists only a few failures. If they are all on one cluster, more bundles may fail there.
   const mayHideOwn = failure.clusters[limits.namesInDescriptionMax - 1]?.cluster === failure.clusters[0]?.cluster;
   return isWhole && !mayHideOwn && failure.clusters.every((it) => !own.has(it.bundle));
 }

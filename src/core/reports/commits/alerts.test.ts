@@ -3,7 +3,7 @@ import { sampleRollout, sampleRule } from "../../../../test/support/samples/roll
 import { streamPlayer } from "../../../../test/support/samples/stream-player.ts";
 import type { EventType } from "../../notification/rule.ts";
 
-/** The messages to a webhook that asks only for these events, as a commit is deployed, breaks twice, and is replaced. */
+/** The messages to a webhook that subscribes only to these events, as a commit is deployed, breaks twice, and is replaced. */
 function received(...on: readonly EventType[]): string[] {
   const { look, answer, rule } = streamPlayer("webhook");
   rule(sampleRule("webhook", { events: new Set(on) }));

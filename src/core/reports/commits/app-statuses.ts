@@ -21,16 +21,15 @@ import { getEntryVerdict } from "../changes/entry-cause.ts";
 import { isEntryWanted, getNumberPrefix } from "../changes/pull-request-updates.ts";
 import type { MessageParams } from "../context.ts";
 import { verdictTexts } from "../../message/sentences/verdict-labels.ts";
-// With `scope: apps`, a stream still follows the whole GitRepo, which gives the order and the messages. But the status of a
-// commit comes from the commit's entry in the ledger. Only a commit that the ledger does not know gets the whole GitRepo's
-// outcome.
+// With `scope: apps`, a stream still follows the whole GitRepo, which determines the order and the messages. But the status of a
+// commit comes from the commit's ledger entry. Only a commit that is not in the ledger gets the whole GitRepo's outcome.
 
 type Sources = Pick<MessageParams, "rule" | "rollout" | "journal" | "ledger">;
 
-/** What a commit shows of its own apps; undefined if it gets the outcome of the whole GitRepo. */
+/** A commit's status from its own apps; undefined if it gets the outcome of the whole GitRepo. */
 function getCommitStatus(commit: string, sources: Sources): OwnStatus | undefined {
   const { rule, rollout, journal, ledger } = sources;
-  // A pinned commit is a release, so its status covers all landings that came with it, but none that it took away.
+  // A pinned commit is a release, so its status covers all landings that it added, but none that it removed.
   const isReleased = (it: Entry) => it.introducedBy === commit && (!isEntryAbsent(it) || it.lastPresentIn === commit);
   const belongsToCommit = (it: Entry) => it.commit === commit || (rollout.gitRepo.revision !== "" && isReleased(it));
   const entries = ledger.entries.filter((it) => belongsToCommit(it) && getCherryPickName(it) === undefined);
@@ -51,18 +50,20 @@ function getCommitStatus(commit: string, sources: Sources): OwnStatus | undefine
 
 const worstFirst = ["failure", "error", "pending", "success"] as const;
 
-/** Leaves out the landings of a commit that lost their lines to another of them. That commit never asked for these lines to run. */
+/**
+ * Excludes the landings of a commit whose lines another of its landings undid. That commit was never meant to deploy those lines.
+ */
 function excludeUndone(entries: readonly Entry[], numberPrefix: string): readonly Entry[] {
   const names = new Set(entries.map((it) => formatEntryName(it, numberPrefix)));
   return filterOrAll(entries, (it) => !(hasEndedWithoutSuccess(it) && it.state.by?.some((name) => names.has(name)) === true));
 }
 
-/** True if the landing has ended without a success, as by a revert. */
+/** For example, by a revert. */
 function hasEndedWithoutSuccess({ state }: Entry): boolean {
   return !isEntryOpen(state) && !isEntrySuccessful(state);
 }
 
-/** Under `unchanged: skip`, a landing that has left the target as it was only corrects a status that its commit already has. */
+/** Under `unchanged: skip`, a landing that did not change the target only corrects a status that its commit already has. */
 function getEntryStatus(entry: Entry, { isCurrent }: { isCurrent: boolean }, { rule, rollout }: Sources): OwnStatus {
   const status = buildEntryStatus(entry, { verdict: getEntryVerdict(entry, rollout), isCurrent });
   if (rule.unchanged !== "skip" || !showsNoChange(entry)) return status;
@@ -70,15 +71,15 @@ function getEntryStatus(entry: Entry, { isCurrent }: { isCurrent: boolean }, { r
 }
 
 /**
- * True if the landing is no change for the target. A change and its inverse in one rollout also leave Fleet's ids as they were.
- * The first never runs, and the second only if its app does. So these wait for their word from the ledger.
+ * True if the landing does not change the target. A change and its inverse in one rollout also leave Fleet's ids unchanged. The
+ * first never runs, and the second only if its app does. So these wait for their status from the ledger.
  */
 function isNoOp(entry: Entry): boolean {
   const mayBeHidden = entry.isEvaluatedInGroup === true && entry.location === "inside";
   return mayBeHidden ? entry.state.status === "unchanged" : showsNoChange(entry) && !hasEndedWithoutSuccess(entry);
 }
 
-/** True if no app of the target has changed with the landing, or its files say that none will. */
+/** True if no app of the target has changed with the landing, or its files show that none will. */
 function showsNoChange(entry: Entry): boolean {
   if (entry.state.status === "rolledBack") return false;
   return entry.state.status === "unchanged" || !mayHaveChanged(entry) || changesNoBundle(entry);
@@ -96,7 +97,7 @@ function getNoOpStatus(commit: string, { rule, rollout, journal, ledger }: Sourc
     seenCommit !== undefined && seenCommit.shows !== "" && seenCommit.shows !== "ended" && !isCommitOpen(seenCommit);
   const isSkipped = rule.unchanged === "skip" && !showsOutcome;
   if (isKnown && (isSettled || entries.some((it) => !isEntryOpen(it.state)))) return getNoChangesStatus(isSkipped);
-  // Without clusters Fleet shows nothing of a change, and the status of the whole GitRepo says why.
+  // Without clusters Fleet shows no effect of a change, and the status of the whole GitRepo explains why.
   if (rollout.applied && rollout.clusters.total === 0) return undefined;
   return {
     state: "pending",
@@ -105,7 +106,7 @@ function getNoOpStatus(commit: string, { rule, rollout, journal, ledger }: Sourc
   };
 }
 
-/** Even a commit that is skipped may show something: a failed Job holds a change up before Fleet can show that it is none. */
+/** Even a skipped commit may have a status: a failed Job blocks a landing before Fleet can show that it changes nothing. */
 function getNoChangesStatus(isSkipped: boolean): OwnStatus {
   return {
     state: "success",
@@ -114,7 +115,7 @@ function getNoChangesStatus(isSkipped: boolean): OwnStatus {
   };
 }
 
-/** What the journal notes of a commit that has got this status. */
+/** What the journal records for a commit that got this status. */
 export function toShownState({ state, isRolledBack }: OwnStatus): SeenCommit["shows"] {
   return isRolledBack === true ? "rolledBack" : state === "pending" ? "pending" : "ended";
 }
@@ -134,12 +135,12 @@ export function filterResultsByApp(commitResults: readonly CommitResult[], sourc
     if (result === "rolledBack") return !sources.ledger.entries.some((it) => it.commit === commit && isRevertedFailure(it));
     const { shows } = sources.journal.commits.find((it) => it.commit === commit) ?? {};
     const own = getCommitStatus(commit, sources);
-    // The ledger may have forgotten a commit that has its outcome.
+    // The ledger may have dropped a commit that has its outcome.
     return own === undefined ? shows !== "ended" : shows !== toShownState(own);
   });
 }
 
-/** Its commit is red already, and "Reverted by" stays true during a rollback. */
+/** Its commit already shows a failure, and "Reverted by" stays true during a rollback. */
 function isRevertedFailure({ state }: Entry): boolean {
   return state.status === "reverted" && state.hasFailed === true;
 }
@@ -168,13 +169,13 @@ export function buildAppStatuses(params: MessageParams): OwnStatuses | undefined
   const all = [...order].flatMap((commit) => {
     const status = due.has(commit) || waiting.some((it) => it.commit === commit) ? getCommitStatus(commit, params) : undefined;
     if (status === undefined) return [];
-    // An earlier commit keeps its pending text, unless its own apps have news.
+    // An earlier commit keeps its pending text, unless its own apps have an update.
     const keepsText =
       status.state === "pending" && status.overwrites !== "pending" && commit !== rollout.key.commit && !slow.has(commit);
     return [{ ...status, commit, ...(keepsText && { overwrites: "unlessPending" as const }) }];
   });
   // A commit that Fleet skipped needs a pending status only once a later commit has an outcome. Without a status, the `wait`
-  // command would take that outcome for the skipped commit's.
+  // command would mistake that outcome for the skipped commit's.
   const lastOutcome = all.findLastIndex(
     (it) => it.state !== "pending" && it.overwrites !== "pending" && it.overwrites !== "unsuccessful",
   );
@@ -186,7 +187,7 @@ export function buildAppStatuses(params: MessageParams): OwnStatuses | undefined
 
 function buildHeadStatuses(updated: readonly Entry[], sources: Sources): OwnStatuses["heads"] {
   const isSkipped = sources.rule.unchanged === "skip";
-  // A change that was held up comes with a later commit.
+  // A change that was blocked arrives with a later commit.
   const mayShowStatus = (it: Entry) => !showsNoChange(it) || (it.impact === "own" && it.introducedBy !== it.commit);
   const reported = updated.filter((it) => it.number !== 0 && (!isSkipped || mayShowStatus(it)));
   return new Map(

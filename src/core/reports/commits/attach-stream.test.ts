@@ -37,7 +37,7 @@ test.each([
       ["two", "GitRepoDeploying", "new"],
     ]);
     expect(answer(close?.stream ?? "", refused).map(placed)).toEqual(by === null ? [] : [["one", "GitRepoRemoved", by]]);
-    // The current account is refused too, and the tries must end.
+    // The current account is denied too, and the retries must end.
     if (by !== null) expect(answer(close?.stream ?? "", refused)).toEqual([]);
   },
 );
@@ -50,7 +50,7 @@ test("if token and context changed while no process ran, the new token closes a 
   expect(lose(written("two", account("new"))).map(placed)).toEqual([["one", "GitRepoRemoved", "new"]]);
 });
 
-test("a status left pending in a former context while GitHub is down is closed by the next process", () => {
+test("a status left pending in a previous context while GitHub is down is closed by the next process", () => {
   const { look, answer, rule, crash, orphan } = streamPlayer("commitStatus");
   const away = { kind: "retry", reason: "502", notBeforeMs: 0, endpointUntilMs: 0, endpoint: "answered" } as const;
   rule(written("one", account("old")));
@@ -100,7 +100,7 @@ test("another spelling of the URL is the same repository", () => {
 });
 
 test.each(["latest", "every"] as const)(
-  "after a transfer, a status that was refused in the old repository is sent to the new one at once (%s)",
+  "after a transfer, a status that was denied in the old repository is sent to the new one immediately (%s)",
   (order) => {
     const { look, answer, rule } = streamPlayer("commitStatus");
     rule({ ...sampleRule("commitStatus"), order });

@@ -22,12 +22,12 @@ import { clearStoredIntents } from "../../delivery/stream/saves.ts";
 import { clearStreamRows } from "../../delivery/stream/rows.ts";
 import { unknownCommit } from "../../verdict/empty-values.ts";
 
-/** postponed: the stream must first finish with its former rule or repository. Try again at `untilMs`, or after a change. */
+/** postponed: the stream must first finish with its previous rule or repository. Retry at `untilMs`, or after a change. */
 type AttachResult = { readonly kind: "attached" } | { readonly kind: "postponed"; readonly untilMs: number };
 
 /**
  * Attaches the stream to the rule and the GitRepo that it reports from now on. `isDeserted`: every GitRepo of the group that had
- * the last reported commit is gone. The commit of the others is then no rollback: the stream starts again.
+ * the last reported commit is gone. The commit of the others is then not a rollback, and the stream starts again.
  */
 export function attachStream(
   state: DeliveryState,
@@ -38,7 +38,7 @@ export function attachStream(
   const isOtherRepository =
     isDeserted || (stream.repo !== "" && parseRepositoryKey(stream.repo) !== parseRepositoryKey(gitRepo.repo));
   if (isOtherRepository || hasMarkLocationChanged(stream, rule)) {
-    // Wait for the request in flight, or its answer would be taken for the next message's answer.
+    // Wait for the request in flight, or its response would be mistaken for that of the next message.
     if (stream.head.phase === "sending") return { kind: "postponed", untilMs: now + limits.retryMinMs };
     if (getDestinationTraits(stream.destinationType).marksCommits && listOpenCommits(stream.journal).length > 0)
       moveMarksToCleanup(state, stream, now);
@@ -48,9 +48,9 @@ export function attachStream(
   attachRule(stream, rule, getRuleMarkName(rule, gitRepo));
   if (isOtherRepository) {
     stopWaitingForHost(stream);
-    // The host refused a write to the former repository, but may accept one to the new repository.
+    // The host denied a write to the previous repository, but may accept one to the new repository.
     if (isOnHost(rule.config) && stream.head.phase === "parked") dropQueue(stream);
-    // Finish the former repository's queue first: commits of two repositories cannot be compared.
+    // Finish the previous repository's queue first: commits of two repositories cannot be compared.
     if (rule.order === "every" && stream.queue.length > 0) return { kind: "postponed", untilMs: now + limits.retryMinMs };
     if (key.commit === unknownCommit) return { kind: "postponed", untilMs: Infinity };
     resetForRepository(stream, key.commit);
@@ -59,7 +59,7 @@ export function attachStream(
   return { kind: "attached" };
 }
 
-/** Forgets all that was reported about the former repository. The first commit of the new one is news. */
+/** Clears all that was reported about the previous repository. The first commit of the new one is reported. */
 function resetForRepository(stream: StreamState, commit: string): void {
   observeRepository(stream, commit);
   clearReceivedCommits(stream);
@@ -68,7 +68,7 @@ function resetForRepository(stream: StreamState, commit: string): void {
   clearLastError(stream);
   setStuckReport(stream, undefined);
   if (stream.apps !== undefined) setReportedApps(stream, { ...stream.apps, commit: "", rolledBackFrom: "" });
-  // Unplaced messages are about the former repository's commits, and were never stored.
+  // Unplaced messages are about the previous repository's commits, and were never stored.
   dropMessagesToRequeue(stream);
 }
 

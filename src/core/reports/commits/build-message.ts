@@ -18,7 +18,7 @@ import { setHostPages } from "../../message/links/commit-urls.ts";
 import { needsPullRequestList } from "../../delivery/stream/received.ts";
 import { setAcceptedStages } from "../../message/rule-filter.ts";
 
-/** The message without the parts that the host must be asked for. */
+/** The message without the parts that need a query to the git host. */
 export function buildBaseMessage(params: MessageParams, now: number): Message {
   const { received, admission, event, rolledBackFrom, journal, isRestated, focus } = params;
   const rollout = applyFailureFocus(params.rollout, focus);
@@ -76,19 +76,19 @@ function selectRemedies({ remedies, failure, waitingFor }: Rollout): Rollout["re
   return own?.length === 0 ? undefined : own;
 }
 
-/** Completes the bare message from git history. null: an answer is missing. */
+/** Completes the base message from git history. null: a git query is pending. */
 export function addGitDetails(params: MessageParams, base: Message, graph: CommitGraph): Message | null {
   const isNamed = listsPullRequests(params);
   const message = isNamed ? addPullRequestUpdates(params, base, graph) : base;
   const text = graph.commitText?.(base.commit);
-  // The commit's text comes when the ledger asks for landings. If this process has not asked, ask only to get the text.
+  // The commit's text is fetched with the ledger's landings. If this process has not fetched those, query them only for the text.
   const isTextMissing =
     isNamed && base.event !== "GitRepoDegraded" && text === null && !getDestinationTraits(params.rule.config.type).keepsRow;
   if (isTextMissing && graph.landings("", base.commit) === "unknownYet") return null;
   return message && addBlamedCommits(params, { ...message, ...(text && { commitText: toMessageCommitText(text) }) }, graph);
 }
 
-/** True if the receiver may know the commit, and so perhaps its outcome, even from a message that arrived only in part. */
+/** True if the receiver may have received the commit, and so perhaps its outcome, even from a partly delivered message. */
 function mayHaveReceivedCommit({ received, rollout }: MessageParams): boolean {
   return listPossiblePositions(received).some((it) => it.commit === rollout.key.commit);
 }

@@ -12,8 +12,8 @@ import { closePositions } from "../../delivery/stream/received.ts";
 import { replaceStreamAccount } from "../../delivery/stream/attachment.ts";
 
 /**
- * Hands the pending marks to a cleanup stream, because the stream writes to another place from now on. The cleanup stream closes
- * them like any orphan, so new messages need not wait: the stream treats them as closed. Do not call while a message is in
+ * Moves the pending marks to a cleanup stream, because the stream writes to another location from now on. The cleanup stream
+ * closes them like any orphan, so new messages need not wait: the stream treats them as closed. Do not call while a message is in
  * flight.
  */
 export function moveMarksToCleanup(state: DeliveryState, stream: StreamState, now: number): void {
@@ -30,7 +30,7 @@ export function moveMarksToCleanup(state: DeliveryState, stream: StreamState, no
       ...cleanup.journal,
       commits: [...others, ...cleanup.journal.commits.filter((it) => own.has(it.commit))],
     });
-    // A muted stream may have queued a message that closes only its own marks. `orphanStream` makes a new one for both streams.
+    // A muted stream may have queued a message that closes only its own marks. `orphanStream` builds a new one for both streams.
     withdrawWaitingMessages(cleanup);
     closeStream(state, existing, now);
   }
@@ -41,7 +41,7 @@ export function moveMarksToCleanup(state: DeliveryState, stream: StreamState, no
   dropQueue(stream);
 }
 
-/** Retries a refused cleanup stream, whose token may be outdated, with the destination's current account on the same server. */
+/** Retries a denied cleanup stream, whose token may be outdated, with the destination's current account on the same server. */
 export function retryCleanupWithNewAccount(state: DeliveryState, cleanup: StreamState, now: number): void {
   const successor = state.streams.get(getPublicStreamKey(cleanup.key));
   if (

@@ -19,12 +19,12 @@ interface CachedResults {
   readonly commitResults: readonly CommitResult[];
 }
 
-/** A cache, because every change of an object judges its rollout again. Valid until the journal or the git knowledge changes. */
+/** Every change of an object evaluates its rollout again. A cached value is valid until the journal or the git cache changes. */
 const resultCache = new WeakMap<Journal, CachedResults>();
 
 /**
- * Returns the changed results of all commits except Fleet's current one. Without `isReady` (the running commit is tried again, or
- * fails for a moment), "deployed" and "rolledBack" have to wait.
+ * Returns the changed results of all commits except Fleet's current one. Without `isReady` (the running commit is retried, or
+ * fails briefly), "deployed" and "rolledBack" have to wait.
  */
 export function collectResultsToReport(
   journal: Journal,
@@ -38,7 +38,7 @@ export function collectResultsToReport(
   const commitResults = listUnsettledCommits(journal, relation).flatMap((seenCommit): readonly CommitResult[] => {
     if (staysUnmarked(seenCommit)) return [];
     const dueResult = getReplacedCommitResult(seenCommit, journal, relation);
-    // A further attempt at the running commit can wait for days. A pending commit then says what it waits for.
+    // Another attempt at the running commit can wait for days. A pending commit then shows what it waits for.
     const ownResult = !isReady && dueResult === "deployed" && isCommitOpen(seenCommit) ? "waiting" : dueResult;
     const result = ownResult === "waiting" && overLimit.has(seenCommit) ? "crowdedOut" : ownResult;
     // An unknown result is reported later, and does not delay the results of other commits.
@@ -46,7 +46,7 @@ export function collectResultsToReport(
     const awaitsSuccess = !isReady && (result === "deployed" || result === "rolledBack");
     if (awaitsSuccess || !changesMark(result, seenCommit)) return [];
     const isRevised = mayReplaceOutcome(result, seenCommit, journal);
-    // After a crash of Signalman, this mark looks like the commit's own failure, so it may stay for ever.
+    // After a crash of Signalman, this mark looks like the commit's own failure, so it may stay permanently.
     const hasFailed = result === "failed" && seenCommit.outcome === "failed";
     return [{ commit: seenCommit.commit, result, ...(isRevised && { isRevised }), ...(hasFailed && { hasFailed }) }];
   });
@@ -54,7 +54,7 @@ export function collectResultsToReport(
   return commitResults;
 }
 
-/** True for a commit that has no mark, and that even a rollback gives none: it never ran, or it was left out as unchanged. */
+/** True for a commit that has no mark, and gets none even in a rollback: it never ran, or it was skipped as unchanged. */
 function staysUnmarked(seenCommit: SeenCommit): boolean {
   const isLeftOutAsUnchanged = seenCommit.isSkipped === true && seenCommit.change === "none";
   return seenCommit.shows === "" && (!hasCommitRun(seenCommit) || isLeftOutAsUnchanged);
@@ -72,8 +72,8 @@ function changesMark(result: CommitResult["result"], seenCommit: SeenCommit): bo
 }
 
 /**
- * The value of `CommitResult.isRevised`. Even a mark that counts as pending may show another commit's outcome, if only a part of a
- * message arrived. A commit's own failure stays.
+ * The value of `CommitResult.isRevised`. Even a mark that counts as pending may show another commit's outcome, if a message was
+ * only partly delivered. A commit's own failure stays.
  */
 function mayReplaceOutcome(result: CommitResult["result"], seenCommit: SeenCommit, { commits }: Journal): boolean {
   if (result === "rolledBack" || seenCommit.shows === "ended") return false;
@@ -112,14 +112,14 @@ export function getReplacedCommitResult(
   const current = commits.at(-1);
   if (current === undefined || showsNotDeployed(seenCommit)) return null;
   const relation = addReflogOrder(inGit, reflog);
-  // Ask for both relations at once, because an answer may take minutes.
+  // Query both relations together, because a response may take minutes.
   const toCurrent = relation(seenCommit.commit, current.commit);
   const toRunning = runs === "" ? "diverged" : relation(seenCommit.commit, runs);
   if (toCurrent === "unknownYet" || toRunning === "unknownYet") return "unknownYet";
   if (toRunning === "same" || toRunning === "ahead") return getContainedCommitResult(seenCommit, current, journal);
   if (toRunning === "behind" && isRunningHealthy(current, journal)) return "rolledBack";
   if (!isCommitOpen(seenCommit)) return null;
-  // A commit that was rolled back may show that already, and must not turn green before it runs again.
+  // A commit that was rolled back may show that already, and must not get a success before it runs again.
   if (hasCommitRun(seenCommit) && toRunning !== "behind") return "ran";
   if (toCurrent === "diverged") return haveSameRef(reflog, seenCommit.commit, current.commit) ? "rewritten" : "switched";
   if (current.outcome === "open") return "waiting";
@@ -133,7 +133,7 @@ function getContainedCommitResult(seenCommit: SeenCommit, current: SeenCommit, j
   const showsOwnFailure = seenCommit.outcome === "failed" && seenCommit.shows === "ended";
   if (showsOwnFailure) return null;
   if (isRunningHealthy(current, journal)) return "deployed";
-  // Commits that came in with the running commit share its failure.
+  // Commits that arrived with the running commit share its failure.
   const ranBefore = commits.findLastIndex((it) => it !== current && hasCommitRun(it));
   return current.commit !== runs || commits.indexOf(seenCommit) <= ranBefore ? "ran" : "failed";
 }

@@ -6,12 +6,12 @@ import { type DecisionInput, type ReportDecision, decideReport } from "./decide.
 import type { GraphWithDeadline } from "../git-deadline.ts";
 import type { CommitGraph } from "../../state/commit-graph.ts";
 
-/** How long a message waits for its details. With learning the order, storing and sending, it is at most a minute late. */
+/** How long a message waits for its details. Including the order query, storing and sending, it is at most a minute late. */
 const detailsTimeoutMs = 45_000;
 
 /**
- * Decides like `decideReport`, but limits the wait for details such as pull requests. If the git host does not give them in time,
- * the message is sent without them. The ledger does not advance meanwhile, so its pull requests are news when the host answers.
+ * Like `decideReport`, but limits the wait for details such as pull requests. If the git host does not return them in time, the
+ * message is sent without them. The ledger does not advance meanwhile, so its pull requests are reported when the host responds.
  */
 export function decideWithTimeout(
   input: DecisionInput,
@@ -25,7 +25,7 @@ export function decideWithTimeout(
   const mayRespondSoon = graph.guessed === undefined && graph.areLandingsDenied?.() !== true;
   if (now < dueMs && mayRespondSoon) return { decision: { ...complete, wakeAtMs: dueMs }, isMissingDetails: true };
 
-  // A comment needs only the number of its pull request, and is of no use without that.
+  // A comment needs only the number of its pull request, and is useless without that.
   const { keepsRow } = getDestinationTraits(rule.config.type);
   const details: CommitGraph = {
     ...graph,
@@ -38,7 +38,7 @@ export function decideWithTimeout(
 
   const ledger = { ...emptyLedger, version: predictReceived(stream, rule).reportedVersion };
   const bare = decideReport({ ...input, details, ledger, pullRequestsPending: true }, graph, now);
-  // A message that the rule refuses without its pull requests may be wanted with them.
+  // A message that the rule rejects without its pull requests may be accepted with them.
   const wakeAtMs = bare.kind === "nothing" ? bare.wakeAtMs : Infinity;
   return { decision: bare.kind === "say" ? bare : { ...complete, wakeAtMs }, isMissingDetails: true };
 }

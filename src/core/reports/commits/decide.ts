@@ -36,26 +36,26 @@ import { excludeAppliedFromBlame } from "../changes/unapplied.ts";
 import { unknownCommit } from "../../verdict/empty-values.ts";
 
 /**
- * Pending updates pause for at least this share of the rollout's age. A year then costs some 600 of a commit's 1,000 statuses.
+ * Pending updates pause for at least this fraction of the rollout's age. A year then costs about 600 of a commit's 1,000
+ * statuses.
  */
 const pendingUpdateRatio = 0.02;
 /** Comments and deployments are updated less often. */
 const looseUpdateMs = 300_000;
 /** The pause for each comment that an update edits: 100 edits an hour, of the 500 that GitHub allows. */
 const commentUpdateMs = 36_000;
-/** Pauses grow with the rollout's age: failing on more and more clusters for a day costs some thirty edits. */
+/** Pauses grow with the rollout's age: failing on more and more clusters for a day costs about thirty edits. */
 const looseUpdateRatio = 0.2;
 
 /**
  * The decision about a rollout in one stream. execute-decision.ts acts on it.
- *
- * - nothing: the receiver knows, or did not ask. `wakeAtMs`: when to decide again even without a change.
+ * - nothing: the receiver is up to date, or is not subscribed. `wakeAtMs`: when to decide again even without a change.
  * - undecided: the rule's `when` could not be evaluated; nothing is sent.
- * - settled: first sight of a settled rollout. It becomes the baseline; nothing is sent.
- * - reworded: the receiver shows this state in an earlier version's words. `text` becomes the baseline; nothing is sent.
+ * - settled: the rollout was already settled when first observed. It becomes the baseline; nothing is sent.
+ * - reworded: the receiver shows this state in an earlier version's wording. `text` becomes the baseline; nothing is sent.
  * - awaitGit: the order of the commits is not known.
  * - awaitDetails: the order is known, but pull requests or other details of the message are not.
- * - unconfirmed: the commit is older or rewritten, and Fleet is not known to want it.
+ * - unconfirmed: the commit is older or rewritten, and is not known to be Fleet's desired commit.
  * - say: send the message.
  */
 export type ReportDecision =
@@ -76,11 +76,11 @@ const awaitDetails: ReportDecision = { kind: "awaitDetails", wakeAtMs: Infinity 
 
 export interface DecisionInput
   extends ReportContext, LedgerSyncResult, Pick<MessageParams, "journal" | "gate" | "eachCluster" | "pullRequestsPending"> {
-  /** The source of the message's details, such as pull requests. By default it is the `graph` that gives the order. */
+  /** The source of the message's details, such as pull requests. By default it is the commit graph that provides the order. */
   readonly details?: CommitGraph;
 }
 
-/** The decision for a rollout that the stream does not follow, or sees for the first time; null for any other. */
+/** The decision for a rollout that the stream ignores, or observes for the first time; null for any other. */
 export function decideIfIgnored({ stream, rule, rollout }: ReportContext, now: number): ReportDecision | null {
   if (isMutedFor(rule, rollout.gitRepo)) return sendNothing("suspended");
   if (rollout.key.commit === unknownCommit) return sendNothing("firstSight");
@@ -120,7 +120,7 @@ export function decideReport(
   const all = marksCommits
     ? excludeAppliedFromBlame(collectResultsToReport(journal, { isReady }, graph), { journal, rollout })
     : [];
-  // Mark no other commit as failed yet: the commit that the clusters run may count as deployed in a moment.
+  // Mark no other commit as failed yet: the commit that the clusters run may soon count as deployed.
   const due = rollout.previous?.hasSettled === false ? all.filter(({ result }) => result !== "failed") : all;
   const isBare = others.pullRequestsPending === true;
   const proven = isBare ? due.filter((it) => !isSuccess(it) || hasRunItself(it, journal)) : due;
@@ -155,12 +155,12 @@ export function decideReport(
   return decideMessage(params, { graph: details ?? graph, awaitsLedger }, now);
 }
 
-/** In a new or blocked GitRepo, only the ledger can show whether the commit has anything to do with it. */
+/** In a new or blocked GitRepo, only the ledger can show whether the commit affects it. */
 function mayBeUnrelated({ rollout, rule, ledger }: MessageParams): boolean {
   return hasAppScope(rule) && (ledger.commit === "" || isOrWasBlocked(rollout));
 }
 
-/** The success of another commit needs the ledger, which knows whether that commit's lines are still there. */
+/** The success of another commit needs the ledger, which records whether that commit's lines are still present. */
 function isSuccess({ result }: CommitResult): boolean {
   return result === "deployed" || result === "ran";
 }
@@ -170,7 +170,7 @@ function hasRunItself({ commit }: CommitResult, { commits }: Journal): boolean {
 }
 
 /**
- * Asks the git host early for the landings up to a new commit, which the ledger may need only at the commit's outcome. The answer
+ * Fetches the landings up to a new commit early, although the ledger may need them only at the commit's outcome. The response
  * lists the parents of the commits, and so saves the requests that compare them.
  */
 function prefetchRange(
@@ -182,7 +182,7 @@ function prefetchRange(
   if (isDeferred && stream.journal.commits.at(-1)?.commit !== commit) graph.landings(ledger.commit, commit);
 }
 
-/** Every state of a newly created GitRepo is news: its rollout may have started between two passes. */
+/** Every state of a newly created GitRepo is reported: its rollout may have started between two evaluations. */
 export function isNewGitRepo({ gitRepo }: Rollout, rule: Rule, now: number): boolean {
   return isCreatedSince(rule, gitRepo) && now - gitRepo.creationMs <= limits.newGitRepoMs;
 }
@@ -236,8 +236,8 @@ function decideByText({ stream, received, rule, rollout }: MessageParams, messag
 }
 
 /**
- * The pause before a text update is the longest of: `pauseMs`, a share of the rollout's age, and a time for each pull request or
- * bundle.
+ * The pause before a text update is the longest of: `pauseMs`, a fraction of the rollout's age, and a time for each pull request
+ * or bundle.
  */
 interface Pauses {
   readonly pauseMs: number;
@@ -256,8 +256,8 @@ const textUpdatePauses = {
 } as const;
 
 /**
- * The earliest time to show a commit as pending, to report a further failure, or to give a history another cause. Any other
- * message is due at once.
+ * The earliest time to show a commit as pending, to report an additional failure, or to give a history another cause. Any other
+ * message is due immediately.
  */
 function getEarliestSendMs(params: MessageParams, now: number): number {
   const { event, rule, rollout, rolledBackFrom, focus, stream, received } = params;

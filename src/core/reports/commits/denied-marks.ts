@@ -4,18 +4,18 @@ import type { ParkCode } from "../../delivery/stream/outcome.ts";
 import { setShownStates } from "../../delivery/stream/shown-states.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
 
-/** The codes that mean that the repository is missing or denies access. The other codes are faults of the account. */
+/** The codes that mean that the repository is missing or denies access. The other codes are problems of the account. */
 const denialCodes: ReadonlySet<string> = new Set<ParkCode>(["NotFound", "Gone", "NotInstalled", "NotOnGitHub", "Refused"]);
 
-/** True if the repository refuses the stream, and has never accepted a message of it. */
+/** True if the repository denies the stream access, and has never accepted one of its messages. */
 export function wasAlwaysDenied({ head, acknowledged }: StreamState): boolean {
   return acknowledged === null && head.phase === "parked" && denialCodes.has(head.parkedFor);
 }
 
 /**
- * Forgets the marks that were only intended, if the repository refuses the stream: there is nothing to close. A repository that
- * has taken a mark before may also have taken one whose answer a crash has lost, so its marks all stay. Returns true if any was
- * forgotten.
+ * Drops the marks that were only intended, if the repository denies access: there is nothing to close. A repository that has
+ * accepted a mark before may also have accepted one whose response was lost in a crash, so its marks all stay. Returns true if
+ * any was dropped.
  */
 export function dropDeniedMarks(stream: StreamState): boolean {
   if (!wasAlwaysDenied(stream)) return false;

@@ -17,12 +17,12 @@ export interface DecisionContext extends ReportContext {
   readonly decision: ReportDecision;
 }
 
-/** Carries out the decision, and notes on the stream what keeps it from sending. */
+/** Also records on the stream what prevents it from sending. */
 export function executeDecision(state: DeliveryState, context: DecisionContext, now: number): DeliveryEffect[] {
   return [...recordStale(context), ...updateQueue(state, context, now), ...recordUndecided(context)];
 }
 
-/** Queues the message. If there is nothing to send, waiting messages are withdrawn: they may no longer be true. */
+/** Queues the message. If there is nothing to send, queued messages are withdrawn, because they may be outdated. */
 function updateQueue(state: DeliveryState, { stream, rule, rollout, decision }: DecisionContext, now: number): DeliveryEffect[] {
   switch (decision.kind) {
     case "say": {
@@ -35,7 +35,7 @@ function updateQueue(state: DeliveryState, { stream, rule, rollout, decision }: 
       return [...createUnsentNote("superseded", stream.key, superseded), ...createUnsentNote("fellOff", stream.key, overflowed)];
     }
     case "settled":
-      // At first sight the queue is empty, so there is nothing to withdraw.
+      // On the first observation the queue is empty, so there is nothing to withdraw.
       setBaseline(state, { stream, rollout }, now);
       return [];
     case "reworded":
@@ -60,7 +60,7 @@ function lastQueuedTextDiffers({ queue, destinationType }: StreamState, text: st
   return last !== undefined && computeShownText(destinationType, last) !== text;
 }
 
-/** Notes a commit that the order rejects. The log gets one line for each such commit. */
+/** Records a commit that the order check rejects. The log gets one line for each such commit. */
 function recordStale({ stream, rollout, decision }: DecisionContext): DeliveryEffect[] {
   const { commit } = rollout.key;
   const previous = stream.staleCommit;
@@ -69,7 +69,7 @@ function recordStale({ stream, rollout, decision }: DecisionContext): DeliveryEf
   return [{ kind: "note", note: { kind: "dropped", stream: stream.key, commit, reason: decision.reason } }];
 }
 
-/** Notes an error in the rule's `when`. The log gets one line for each new error. */
+/** Records an error in the rule's `when`. The log gets one line for each new error. */
 function recordUndecided({ stream, rule, decision }: DecisionContext): DeliveryEffect[] {
   const previous = stream.conditionError;
   setConditionError(stream, decision.kind === "undecided" ? decision.error : "");
@@ -78,7 +78,9 @@ function recordUndecided({ stream, rule, decision }: DecisionContext): DeliveryE
   return [{ kind: "note", note: { kind: "undecided", stream: stream.key, message, rule, reason } }];
 }
 
-/** Handles the first sight of a settled rollout: nothing is sent, and later rollouts are compared with it. */
+/**
+ * Handles a rollout that is already settled when it is first observed: nothing is sent, and later rollouts are compared with it.
+ */
 function setBaseline(state: DeliveryState, { stream, rollout }: Omit<ReportContext, "rule">, now: number): void {
   const attempt = toAttemptId(rollout.key);
   const { commit } = rollout.key;

@@ -21,11 +21,11 @@ import { createAppResolver } from "../../app/app-resolver.ts";
 import { isBlamedForJob } from "../../pull-requests/job-culprits.ts";
 import { findUnreadableBundles } from "../../pull-requests/unwritten-bundles.ts";
 
-/** Limits on the GitRepo's `paths` in a message. They only distinguish apps, and each waiting message has a copy. */
+/** Limits on the GitRepo's `paths` in a message. They only distinguish apps, and each queued message has a copy. */
 const pathsMax = 10;
 const pathMax = 200;
 
-/** Completes the bare message from git history, and adds `Message.forHistory`. null: an answer is missing. */
+/** Completes the base message from git history, and adds `Message.forHistory`. null: a git query is pending. */
 export function addHistoryDetails(params: MessageParams, base: Message, graph: CommitGraph): Message | null {
   const { rollout, journal, gate } = params;
   const message = addGitDetails(params, base, graph);
@@ -86,7 +86,7 @@ type HistoryInput = Pick<
   "pullRequestsPending" | "received" | "journal" | "ledger" | "gate" | "rollout" | "eachCluster"
 >;
 
-/** The event to send again if the history lacks something, although the commit's phase is the same. */
+/** The event to send again if the history is outdated, although the commit's phase is the same. */
 export function getHistoryResendEvent(input: HistoryInput): EventType | null {
   const { acknowledged, shownText } = input.received;
   if (acknowledged === null || acknowledged.event === "any") return null;

@@ -11,7 +11,10 @@ import { parseSubjectSourceName } from "../../delivery/stream/followed-subjects.
 import { type Journal, hasCommitRun } from "../../delivery/stream/journal.ts";
 import type { ReportContext } from "../context.ts";
 
-/** Adds the rollout to the stream's visits. `journal` is the stream's next journal; it is returned itself if it needs no change. */
+/**
+ * Adds the rollout to the stream's reflog. `journal` is the stream's next journal; the same object is returned if it is
+ * unchanged.
+ */
 export function updateJournalReflog(journal: Journal, { stream, rollout }: Omit<ReportContext, "rule">): Journal {
   const { commit } = rollout.key;
   const before = stream.journal.reflog ?? buildLegacyReflog(stream);
@@ -34,7 +37,7 @@ export function markDrift(rollout: Rollout, { reflog }: Journal): Rollout {
   return isDrift ? { ...rollout, failure: { ...failure, isDrift } } : rollout;
 }
 
-/** An earlier version stored no visits. Its journal has the order, but no branches and pins. */
+/** An earlier version stored no reflog. Its journal has the order, but no branches and pins. */
 function buildLegacyReflog({ journal: { commits, runs }, gate }: ReportContext["stream"]): readonly ReflogEntry[] {
   const reflog = commits.map((it) => {
     const wasReady = hasCommitRun(it) || gate?.passed[it.commit] !== undefined;

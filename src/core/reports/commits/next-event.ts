@@ -13,7 +13,7 @@ import type { Rollback } from "./rollback.ts";
 import { isEditedInPlace, getWaitingTimes } from "../waiting.ts";
 import { listFailedApps } from "../../app/health.ts";
 
-/** A rollout, and what its receiver knows. `journal` and `ledger` include the rollout; `stream.journal` does not yet. */
+/** A rollout, and what its receiver has received. `journal` and `ledger` include the rollout; `stream.journal` does not yet. */
 type EventContext = ReportContext & Pick<MessageParams, "received" | "journal" | "ledger" | "focus">;
 
 /** The event that brings the receiver up to date with the rollout; null if the receiver is up to date. */
@@ -32,11 +32,11 @@ export function selectNextEvent(context: EventContext, rollback: Rollback, now: 
   }
 }
 
-/** True if the receiver knows the rollout's commit and phase, whichever of the unacknowledged messages have arrived. */
+/** True if the receiver has the rollout's commit and phase, whichever of the unacknowledged messages were delivered. */
 function isPhaseReported({ received, rollout, focus }: EventContext): boolean {
-  // Without an acknowledged position the receiver may know nothing, so every phase is news.
+  // Without an acknowledged position the receiver may have nothing, so every phase is reported.
   if (received.acknowledged === null) return false;
-  // The failure of a further bundle is news, although the GitRepo was failing already.
+  // The failure of an additional bundle is reported, although the GitRepo was failing already.
   if (focus?.isAdditional === true) return false;
   return !listPossiblePositions(received).some((it) => isPhaseUnreported(rollout, it));
 }
@@ -51,7 +51,7 @@ function isWaitingDue(context: EventContext, { wasPhaseReported }: { readonly wa
   return isStillWaiting && (needsNewCause(context) || hasWaitBecomeLong(context, longMs, now));
 }
 
-/** True if Pods show a fault that the last message did not name, and the destination can correct its text. */
+/** True if Pods show a failure that the last message did not mention, and the destination can correct its text. */
 function needsNewCause({ rule, received, rollout }: EventContext): boolean {
   const canBeCorrected = isEditedInPlace(rule) || getDestinationTraits(rule.config.type).keepsRollouts === true;
   return canBeCorrected && hasUnreportedCause(received, rollout);
@@ -64,8 +64,8 @@ function hasWaitBecomeLong({ stream, rule, received }: EventContext, longMs: num
 }
 
 /**
- * True if a pull request or the commit's own apps have a state that the receiver lacks, as after the return of a cluster.
- * A webhook cannot correct a message, so it gets a second one only for the pull requests that its success could not list.
+ * True if a pull request or the commit's own apps have an unreported state, as after the return of a cluster. A webhook cannot
+ * correct a message, so it gets a second one only for the pull requests that its success could not list.
  */
 function hasUnreportedChanges(context: EventContext): boolean {
   const { repeatsMessage } = getDestinationTraits(context.rule.config.type);
@@ -73,14 +73,14 @@ function hasUnreportedChanges(context: EventContext): boolean {
   return hasPullRequestUpdates || isAppOutcomeDue(context);
 }
 
-/** The event for a further message about a phase that the receiver knows. */
+/** The event for another message about a phase that was already reported. */
 function getRepeatEvent({ rollout, received }: EventContext): EventType {
   if (rollout.phase === "ready") return "GitRepoReady";
   if (rollout.phase === "failed") return "GitRepoFailed";
   return received.acknowledged?.event === "GitRepoWaiting" ? "GitRepoWaiting" : "GitRepoDeploying";
 }
 
-/** True if the attempt that fails now was ready before, and the receiver got that success or did not ask for it. */
+/** True if the attempt that fails now was ready before, and the receiver got that success or is not subscribed to it. */
 function failsAfterSuccess({ stream, rule, rollout: { key }, received }: EventContext): boolean {
   const isSuccessUnwanted = !mayAcceptEvent(rule, { type: "GitRepoReady" }) || isSkippedSuccess(stream.journal.commits.at(-1));
   return (isSuccessUnwanted || hasReceivedSuccess(key.commit, received)) && toAttemptId(key) === stream.journal.attempt;
@@ -93,14 +93,14 @@ function hasReceivedSuccess(commit: string, received: EventContext["received"]):
   );
 }
 
-/** A Job for a commit that already runs, as after a forced sync, is no reason to take the success from that commit's mark. */
+/** A failed Job for a commit that already runs, as after a forced sync, does not revoke the success on that commit's mark. */
 function isJobFailureAfterSuccess({ rule, rollout, received }: EventContext): boolean {
   const isOnlyJob = rollout.failure?.kind === "job" && listFailedApps(rollout).length === 0;
   return isOnlyJob && getDestinationTraits(rule.config.type).marksCommits && hasReceivedSuccess(rollout.key.commit, received);
 }
 
 /**
- * A mark must not stay green if a change is blamed for the failure, or if the commit was ready only for a moment (a crash loop).
+ * A mark must not keep its success if a change is blamed for the failure, or if the commit was ready only briefly (a crash loop).
  */
 function mustRevokeSuccess({ stream, rule, ledger }: EventContext, now: number): boolean {
   const wouldKeepSuccess = getDestinationTraits(rule.config.type).followsText !== "never" && !rule.events.has("GitRepoDegraded");

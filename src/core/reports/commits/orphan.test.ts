@@ -30,7 +30,7 @@ function orphaned(options: {
 
 const finalMessages = (["latest", "every"] as const).map((order) => ({ type: "webhook", order, reason: "removed" }) as const);
 test.each([...finalMessages, { type: "commitStatus", order: "latest", reason: "unreported" } as const])(
-  "an orphan's final message is tried for three days, then noted as abandoned: $type, $order, $reason",
+  "an orphan's final message is retried for three days, then logged as abandoned: $type, $order, $reason",
   (how) => {
     const state = orphaned(how);
     expect(sweepOrphans(state, () => false, limits.giveUpMs)).toEqual([]);

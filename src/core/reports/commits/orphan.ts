@@ -31,9 +31,9 @@ import { isRemovalRow } from "../../delivery/stream/rows.ts";
 export const orphanKeptMs = 86_400_000;
 
 /**
- * Makes the stream an orphan, and closes its pending marks ("No longer reported", "GitRepo deleted before this commit
- * was deployed"), so that no commit stays pending for ever. A moved stream closes nothing: another shard continues it. Calling
- * this again is harmless, and is needed while `awaitsGitToClose` is true.
+ * Makes the stream an orphan, and closes its pending marks ("No longer reported", "GitRepo deleted before this commit was
+ * deployed"), so that no commit stays pending forever. A moved stream closes nothing: another shard continues it. The call is
+ * idempotent, and must be repeated while `awaitsGitToClose` is true.
  */
 export function orphanStream(state: DeliveryState, { stream, reason, graph = emptyGraph }: OrphanOptions, now: number): void {
   // If the stream resumes, its wait for git history starts again.
@@ -81,8 +81,8 @@ function isGone(reason: OrphanReason | ""): boolean {
 }
 
 /**
- * The results that close the marks; null: not known yet. If the GitRepo was deleted, the mark of a commit that ran still says so,
- * even if it ran only within a newer commit.
+ * The results that close the marks; null: not known yet. If the GitRepo was deleted, the mark of a commit that ran still shows
+ * that, even if it ran only within a newer commit.
  */
 function getClosingResults({ stream, reason, graph }: Required<OrphanOptions>): readonly CommitResult[] | null {
   const { journal, destinationType } = stream;
@@ -98,7 +98,7 @@ function getClosingResults({ stream, reason, graph }: Required<OrphanOptions>): 
       return { commit, result: !hasRun ? "removed" : deactivates ? "gone" : "ran" };
     },
   );
-  // A status by app may be pending on a commit that Fleet skipped, which the journal does not have.
+  // A per-app status may be pending on a commit that Fleet skipped, which is not in the journal.
   const skipped = stream.rule !== null && hasAppScope(stream.rule) ? stream.ledger.entries : [];
   for (const { commit, state } of skipped)
     if (state.status === "open" && journal.commits.every((it) => it.commit !== commit))
@@ -109,7 +109,7 @@ function getClosingResults({ stream, reason, graph }: Required<OrphanOptions>): 
     : [...active.map(({ commit }): CommitResult => ({ commit, result: "gone" })), ...known];
 }
 
-/** The pull requests of the last reported commit, whose comments still say deployed or in progress. null: not known yet. */
+/** The pull requests of the last reported commit, whose comments still show deployed or in progress. null: not known yet. */
 function listPullRequestsToClose({ stream, reason, graph }: Required<OrphanOptions>): readonly PullRequest[] | null {
   const { acknowledged, row, rule, ledger } = stream;
   if (!isGone(reason) || acknowledged === null || row === null || row.state === "removed" || rule === null) return [];
@@ -123,7 +123,7 @@ function listPullRequestsToClose({ stream, reason, graph }: Required<OrphanOptio
   return resolvePullRequests(shown, graph)?.map(({ state: _state, ...it }) => it) ?? null;
 }
 
-/** True while an orphan needs an answer about git history before it can close its marks or comment rows. */
+/** True while an orphan needs the result of a git query before it can close its marks or comment rows. */
 export function awaitsGitToClose({ orphanedFor, awaitsGitSinceMs }: StreamState): boolean {
   return orphanedFor !== "" && awaitsGitSinceMs !== Infinity;
 }
@@ -136,7 +136,7 @@ export function hasMarkLocationChanged({ identity, destinationType, markName }: 
 
 /**
  * Sets the rule for the last messages about a deleted GitRepo. Messages decided before the deletion may still be sent. But under
- * `latest` they are withdrawn if the stream missed the end (it was muted, or no process ran): they may be outdated.
+ * `latest` they are withdrawn if the stream missed the deletion (it was muted, or no process ran): they may be outdated.
  */
 export function setFinalRule(rule: Rule | null, stream: StreamState): void {
   const sendsFinalMessage = stream.orphanedFor === "removed" || (stream.orphanedFor === "" && stream.rule !== null);
@@ -145,9 +145,9 @@ export function setFinalRule(rule: Rule | null, stream: StreamState): void {
 }
 
 /**
- * Forgets cleanup streams and the streams of removed GitRepos once nothing is pending, and other orphans after a day. Messages
- * that cannot be delivered for three days are given up, with a note. A stream stays while `isInAnotherShard`: its GitRepo may
- * return. A commit closed as deleted is remembered for a day, so that its status is updated if a recreated GitRepo deploys it.
+ * Deletes cleanup streams and the streams of removed GitRepos once nothing is pending, and other orphans after a day. Messages
+ * that cannot be delivered for three days are abandoned, with a note. A stream stays while `isInAnotherShard`: its GitRepo may
+ * return. A commit closed as deleted is kept for a day, so that its status is updated if a recreated GitRepo deploys it.
  */
 export function sweepOrphans(
   state: DeliveryState,
@@ -170,7 +170,7 @@ export function sweepOrphans(
   return effects;
 }
 
-/** The time from which the stream can be forgotten; Infinity if it must change first. */
+/** The time from which the stream can be deleted; Infinity if it must change first. */
 function getExpiryMs(stream: StreamState): number {
   if (stream.orphanedFor === "" || isKept(stream) || stream.head.phase === "sending") return Infinity;
   const isDone = isCleanupStream(stream.identity)
@@ -181,7 +181,10 @@ function getExpiryMs(stream: StreamState): number {
   return Math.max(keptUntilMs, (stream.sequence + 1) * 1_000);
 }
 
-/** True if the GitRepo and the rule still exist, which bounds such streams. They may resume; send-result.ts gives up old messages. */
+/**
+ * True if the GitRepo and the rule still exist, which bounds the number of such streams. They may resume; send-result.ts abandons their
+ * old messages.
+ */
 function isKept({ orphanedFor, identity }: StreamState): boolean {
   return orphanedFor === "muted" || orphanedFor === "suspended" || (orphanedFor === "vacant" && identity.subject === "");
 }
@@ -215,13 +218,13 @@ function isFullyReported(stream: StreamState): boolean {
   return queue.length === 0 && !hasClosed && !awaitsGitToClose(stream);
 }
 
-/** Prefers the destination's current account, if it is on the same server: a replaced token would be refused. */
+/** Prefers the destination's current account, if it is on the same server: a replaced token would be denied. */
 function selectAccount({ rule, account }: StreamState): HostAccount | null {
   const isReplaced = rule !== null && isOnHost(rule.config) && areOnOneHost([rule.account, account]);
   return isReplaced ? rule.account : account;
 }
 
-/** A minimal rule for closing marks. The real rule may be gone after a restart, or may write to another place now. */
+/** A minimal rule for closing marks. The real rule may be gone after a restart, or may write to another location now. */
 function buildClosingRule(
   { identity: { notification, destination, target }, destinationType, markName }: StreamState,
   account: HostAccount | null,

@@ -16,14 +16,14 @@ function toldAfterReturn({ repo, isPinned }: { repo: string; isPinned: boolean }
   return story.told.slice(-1);
 }
 
-test("on a host that cannot be asked, a pin back to a commit that ran before is a rollback, also after a restart", () => {
+test("on a host that cannot be queried, a pin back to a commit that ran before is a rollback, even after a restart", () => {
   expect(toldAfterReturn({ repo: azure, isPinned: true })).toEqual(["GitRepoRolledBack third"]);
 });
 
-test("a branch that returns there is reported in Fleet's order", () => {
+test("on such a host, a branch that returns to an earlier commit is reported in Fleet's order", () => {
   expect(toldAfterReturn({ repo: azure, isPinned: false })).toEqual(["GitRepoReady second"]);
 });
 
-test("so is a pin on Signalman's own host, which may yet tell that the commit is the newer one", () => {
+test("a pin back on Signalman's own host is reported in Fleet's order, because the host may still show that the commit is newer", () => {
   expect(toldAfterReturn({ repo: "https://github.com/acme/shop", isPinned: true })).toEqual(["GitRepoReady second"]);
 });

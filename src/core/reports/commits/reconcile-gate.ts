@@ -39,7 +39,9 @@ interface GateContext extends GateInput {
 }
 
 interface Result {
-  /** When to call again even without a change. `wakeAtMs` goes by the clock, `checkAtMs` by the time the watches have reached. */
+  /**
+   * When to call again even without a change. `wakeAtMs` is clock time, and `checkAtMs` the time that the watches have reached.
+   */
   readonly wakeAtMs: number;
   readonly checkAtMs: number;
   readonly effects: DeliveryEffect[];
@@ -47,20 +49,20 @@ interface Result {
 
 const idle: Result = { wakeAtMs: Infinity, checkAtMs: Infinity, effects: [] };
 
-/** The number of recent commits whose success can still be taken back. */
+/** The number of recent commits whose success can still be revoked. */
 const revocableCommitsMax = 20;
 /**
  * A success is queued only if the Kubernetes watches were up to date at most `toQueue` ago. It may then stay queued until
- * `toWait`, which is as long as a healthy watch can be silent.
+ * `toWait`, which is as long as a healthy watch can go without an event.
  */
 const watchAgeMs = { toQueue: 10_000, toWait: 150_000 };
-/** GitHub takes 1,000 statuses for a commit. So after some messages, each pending text waits longer than the one before. */
+/** GitHub accepts 1,000 statuses for a commit. So after some messages, each pending text waits longer than the previous one. */
 const pendingPause = { freeMessages: 10, stepMs: 10_000 };
 
 /**
- * Passes the rollout to a gate's stream, as `consider` does for other streams. A gate reports no events: it computes the status
- * of each commit, and sends it until it has arrived. So nothing is left out at first sight, and no commit shares the success of
- * another commit.
+ * Reconciles a gate's stream with the rollout, as `reconcileStream` does for other streams. A gate reports no events: it computes
+ * the status of each commit, and sends it until it is delivered. So nothing is skipped on the first observation, and no commit
+ * shares the success of another commit.
  */
 export function reconcileGate(state: DeliveryState, input: GateInput, now: number): Result {
   const { rule, rollout, memory } = input;
@@ -101,7 +103,7 @@ function isCommitConfirmed({ journal }: StreamState, { rollout: { key, wanted, p
   return last === key.commit || wanted || phase !== "deploying" || graph.relation(last, key.commit) === "ahead";
 }
 
-/** Makes the rollout's commit the last of the stream's journal, and finds the passed commits that Fleet has gone back from. */
+/** Makes the rollout's commit the last of the stream's journal, and finds the passed commits that Fleet has rolled back. */
 function trackCommit({ stream, gate, rollout, graph }: GateContext): Gate {
   const { commit } = rollout.key;
   const before = stream.journal.commits;
@@ -134,7 +136,7 @@ function queueStatus(state: DeliveryState, context: GateContext, now: number): R
     const wakeAtMs = stream.lastSentMs + (gate.messages - pendingPause.freeMessages) * pendingPause.stepMs;
     if (wakeAtMs > now) return { ...idle, wakeAtMs };
   }
-  // A dip, a short loss of health, revokes no success. But a success that is not delivered yet waits until the dip is over.
+  // A short loss of health revokes no success. But a success that is not delivered yet waits until health has returned.
   if (message.event === "GitRepoReady" && isInUnreadyPeriod(gate)) return holdMessages(state, context, now);
   const last = stream.queue.at(-1);
   const isQueued = last !== undefined && isSameValue(last.gate, message.gate);
@@ -154,7 +156,7 @@ function getConfirmedText(stream: StreamState, { commit, commitResults }: Messag
   return isOurs && queue.length === 0 && !head.verify && commitResults.length === 0 ? stream.shownText : "";
 }
 
-/** Sends nothing for now. A part of a withdrawn message may have arrived. */
+/** Sends nothing for now. A withdrawn message may have been partly delivered. */
 function holdMessages(state: DeliveryState, { stream, rule }: Pick<GateContext, "stream" | "rule">, now: number): Result {
   if (stream.queue.length > 0) invalidateShownText(stream);
   return { ...idle, effects: withdrawStaleMessages(state, { stream, rule }, now) };
@@ -180,7 +182,7 @@ function buildGateMessage(context: GateContext, now: number): Message {
   const content = {
     pullRequests: [],
     event: events[current.state],
-    // No earlier intent covers a new epoch. So the gate is stored before each message leaves.
+    // No earlier intent covers a new epoch, so the gate is stored before each message is sent.
     epoch: 1 + Math.max(0, ...[...listPossiblePositions(stream), ...stream.queue].map((it) => it.epoch)),
     relation: "unknownEver",
     previousCommit: stream.acknowledged?.commit ?? "",

@@ -13,7 +13,7 @@ import { newDeliveryState } from "../../delivery/stream/state.ts";
 const maxHoldMs = sampleRule("webhook").timing.maxHoldMs;
 const unknown: CommitGraph = { relation: () => "unknownYet", ...listing(() => null) };
 
-/** Considers an outcome while history is unknown, and again after `laterMs`. Returns the next wake-up time. */
+/** Reconciles an outcome while history is unknown, and again after `laterMs`. Returns the next wake-up time. */
 function wakes(type: "webhook" | "commitStatus", laterMs: number): number {
   const state = newDeliveryState("");
   const rule = sampleRule(type);
@@ -29,11 +29,11 @@ test("a status waits for the order without a deadline", () => {
   expect(wakes("commitStatus", maxHoldMs + 1)).toBe(Infinity);
 });
 
-test("a webhook that waits for the order goes on after maxHold", () => {
+test("a webhook that waits for the order continues after maxHold", () => {
   expect(wakes("webhook", 1)).toBe(1_000_000 + maxHoldMs);
 });
 
-test("first sight: a settled rollout is reported if its GitRepo was just created, with or after the Notification", () => {
+test("on first observation, a settled rollout is reported if its GitRepo was just created, with or after the Notification", () => {
   const isReported = ({ ageMs, notificationAgeMs }: { ageMs: number; notificationAgeMs: number }) => {
     const [state, now] = [newDeliveryState(""), 10_000_000];
     const rule = { ...sampleRule("webhook"), creationMs: now - notificationAgeMs };
@@ -155,7 +155,7 @@ test("a commit is compared with every possible position, also those before an un
   expect(reported).toEqual(["first", "unknownEver", "diverged"]);
 });
 
-test("an unanswered message's id is not reused after another message was sent", () => {
+test("the id of a message without a response is not reused after another message was sent", () => {
   const { look, answer, crash } = streamPlayer("webhook");
   look(sampleRollout("a", "deploying"));
   const [before] = look(sampleRollout("a", "ready"));
@@ -222,7 +222,7 @@ test("when the older commit fails after a rollback, the newer ones that never se
   expect(back?.message.commitResults).toEqual([{ commit: "b", result: "leftBehind" }]);
 });
 
-test("a new attempt at a commit repeats the unanswered message instead of creating another", () => {
+test("a new attempt at a commit repeats the unacknowledged message instead of creating another", () => {
   const { look, crash } = streamPlayer("webhook");
   look(sampleRollout("a", "deploying"));
   const [before] = look(sampleRollout("a", "ready"));

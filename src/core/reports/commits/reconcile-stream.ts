@@ -46,13 +46,13 @@ export interface StreamInput extends Omit<ReportContext, "stream">, Pick<Message
 declare const isReconciled: unique symbol;
 
 /**
- * A stream whose journal and ledger have been shown the rollout. Only `reconcileStream` makes one, so what reads those two cannot
- * be called before it.
+ * A stream whose journal and ledger already include the rollout. Only `reconcileStream` creates one, so code that reads those two
+ * cannot be called before it.
  */
 export type ReconciledStream = Pick<ReportContext, "stream" | "rule"> &
   Pick<StreamInput, "graph"> & { readonly [isReconciled]: true };
 
-/** Shows the current rollout to its stream, and queues a message if it is news. */
+/** Compares the current rollout with its stream, and queues a message if anything is new. */
 export function reconcileStream(
   state: DeliveryState,
   { rule, rollout, memory, graph, isDeserted = false, subject = "", gate, eachCluster }: StreamInput,
@@ -76,7 +76,7 @@ export function reconcileStream(
   const requeued = requeue(state, { stream, rule, timedGraph }, now);
   const previousError = stream.conditionError;
 
-  // These steps only compute the next journal, the next ledger and the decision. The steps below them change the stream.
+  // These steps only compute the next journal, the next ledger and the decision. The later steps change the stream.
   const journal = buildNextJournal({ stream, rule, rollout }, now);
   const context = { stream, rule, rollout: markDrift(rollout, journal), journal, gate, eachCluster };
   const { ledger, decision, isMissingDetails } = decideWithLedger(context, timedGraph, now);
@@ -97,7 +97,9 @@ export function reconcileStream(
   };
 }
 
-/** Queues the messages that a late write of the former Lease holder has set aside (storage/adopt.ts). Usually there are none. */
+/**
+ * Queues the messages that a late write of the previous Lease holder has displaced (storage/adopt.ts). Usually there are none.
+ */
 function requeue(
   state: DeliveryState,
   { stream, rule, timedGraph }: Omit<ReportContext, "rollout"> & { readonly timedGraph: GraphWithDeadline },
@@ -109,7 +111,7 @@ function requeue(
   return createUnsentNote("fellOff", stream.key, overflowed);
 }
 
-/** Brings the ledger up to the journal, and decides with both. A rollout that the stream ignores leaves the ledger as it is. */
+/** Syncs the ledger with the journal, and decides with both. A rollout that the stream ignores leaves the ledger unchanged. */
 function decideWithLedger(
   context: ReportContext & Pick<MessageParams, "journal" | "gate" | "eachCluster">,
   graph: GraphWithDeadline,
@@ -133,9 +135,9 @@ function recordWaits(
   setGuessedComparison(stream, timedGraph.guessed);
   if (!isMissingDetails) stopWaitingForDetails(stream);
   if (decision.kind === "awaitGit") return startWaitingForGit(stream, now);
-  // Keep `awaitsGitSinceMs` after `maxHold`, or the next pass waits again and withdraws this message.
+  // Keep `awaitsGitSinceMs` after `maxHold`, or the next evaluation waits again and withdraws this message.
   if (!timedGraph.hasGuessed) stopWaitingForGit(stream);
-  // The wait for details begins once the order is known, because after an outage the host's answers come one by one.
+  // The wait for details begins once the order is known, because after an outage the host's responses arrive one by one.
   if (isMissingDetails && decision.kind !== "unconfirmed") startWaitingForDetails(stream, now);
 }
 
@@ -156,10 +158,10 @@ function getNextWakeMs(context: ReportContext & Pick<MessageParams, "journal">, 
   return Math.min("wakeAtMs" in decision ? decision.wakeAtMs : Infinity, ...times.filter((it) => it > now));
 }
 
-/** The stream's journal with this rollout in it. It is the same object if the rollout adds nothing. */
+/** Returns the same journal if the rollout adds nothing. */
 function buildNextJournal({ stream, rule, rollout }: ReportContext, now: number): Journal {
   const commitsMax = getDestinationTraits(rule.config.type).marksCommits ? seenCommitsMax : unmarkedSeenCommitsMax;
-  // A ledger that still waits for its first answer from the git host will begin at the journal's oldest commit.
+  // A ledger that still waits for its first response from the git host will begin at the journal's oldest commit.
   const ledgerCommit = stream.ledger.commit || (stream.journal.commits[0]?.commit ?? "");
   const observed = observeRollout(stream.journal, rollout, { seenCommitsMax: commitsMax, ledgerCommit, now });
   return updateLastRun(updateJournalReflog(observed, { stream, rollout }), { before: stream.journal, rollout });

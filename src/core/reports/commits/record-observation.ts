@@ -23,7 +23,7 @@ interface ObservationContext extends ContextWithMemory, Pick<MessageParams, "jou
   readonly timedGraph: GraphWithDeadline;
 }
 
-/** Records in the stream what this pass has seen, whether or not a message is sent, and says how soon that must be stored. */
+/** Records in the stream what this evaluation observed, whether or not a message is sent, and schedules its storage. */
 export function recordObservation(state: DeliveryState, context: ObservationContext, now: number): void {
   const { stream, rule, rollout, memory, journal, ledger, decision, timedGraph } = context;
   const isFilteredOut = rollout.phase !== "deploying" && decision.kind === "nothing" && decision.reason === "notAsked";
@@ -40,7 +40,7 @@ export function recordObservation(state: DeliveryState, context: ObservationCont
   markUnsaved(state, stream, { isUrgent: false, flushMs: quietMs ?? getStreamFlushMs(stream), now });
 }
 
-/** How long this pass may stay unsaved if it is about a commit that has changed nothing so far; null for any other pass. */
+/** How long the observation may stay unsaved if its commit has changed nothing so far; null in any other case. */
 function getQuietFlushMs({ stream, rollout, memory, decision }: ContextWithMemory, journal: Journal): number | null {
   const sendsNothing = "wakeAtMs" in decision && stream.queue.length === 0;
   if (!sendsNothing || !isQuietJournalStep(stream.journal, journal)) return null;
@@ -50,7 +50,7 @@ function getQuietFlushMs({ stream, rollout, memory, decision }: ContextWithMemor
   return journal.attempt === stream.journal.attempt ? lazyFlushMs : null;
 }
 
-/** Records a success that the rule did not ask for, the stream's first commit, and the GitRepo's memory. */
+/** Records a success that the rule is not subscribed to, the stream's first commit, and the GitRepo's memory. */
 function recordRollout(
   state: DeliveryState,
   { stream, rule, rollout, memory, decision, quietMs }: ContextWithMemory & { readonly quietMs: number | null },
@@ -71,7 +71,7 @@ function recordRollout(
     markUnsaved(state, stream, { isUrgent: true, now });
   }
   if (stream.rolloutMemory !== memory) {
-    // After a success, the only progress is a further poll by Fleet. The next process sees that poll too, so saving can wait.
+    // After a success, the only progress is another poll by Fleet. The next process sees that poll too, so saving can wait.
     const progressMs =
       quietMs ?? (rollout.phase === "ready" && stream.journal.attempt === toAttemptId(rollout.key) ? lazyFlushMs : null);
     saveWithin(progressMs !== null && isSameExceptProgress(stream.rolloutMemory, memory) ? progressMs : null);

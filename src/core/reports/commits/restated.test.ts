@@ -64,7 +64,7 @@ function recoveredWhileSending() {
   return { ...player, stream: spread?.stream ?? "" };
 }
 
-test("a text that is outdated when it arrives causes a new judgement without any other change", () => {
+test("a text that is outdated when it is delivered causes a new evaluation without any other change", () => {
   const { answer, stream, state } = recoveredWhileSending();
   answer(stream);
   expect(state().toEvaluate.size).toBe(1);

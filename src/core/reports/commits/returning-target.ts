@@ -5,9 +5,9 @@ import { isRuleForStream } from "../../state/rule-for-deleted-git-repo.ts";
 import type { ReportContext } from "../context.ts";
 
 /**
- * Forgets the stream of a target that comes back, as with an override, if the targets that had its clusters meanwhile have all
- * reported the commit. It then begins as a new target does, and does not repeat their success. A status is not forgotten: it has
- * its target in its name, so it is still missing.
+ * Deletes the stream of a target that comes back, as with an override, if the targets that had its clusters meanwhile have all
+ * reported the commit. It then starts like a new target, and does not repeat their success. The stream of a status is kept: a
+ * status has its target in its name, so it is still missing.
  */
 export function resetIfReportedByOthers(
   state: DeliveryState,
@@ -24,7 +24,10 @@ export function resetIfReportedByOthers(
   if (hasMissedMessages && others.every((it) => it.deployedCommit === rollout.key.commit)) closeStream(state, stream, now);
 }
 
-/** A vacant target also comes back when a cluster joins it, and that is news. So for it, only a target that has just gone counts. */
+/**
+ * A vacant target also comes back when a cluster joins it, which must be reported. So for it, only a target that was just removed
+ * counts.
+ */
 function mayHaveHadClusters(other: StreamState, { stream, rule }: Omit<ReportContext, "rollout">): boolean {
   if (other.orphanedFor !== "" && other.orphanedMs <= stream.orphanedMs) return false;
   if (stream.orphanedFor !== "vacant") return stream.orphanedFor === "unreported";

@@ -11,7 +11,7 @@ const line: CommitGraph = {
   ...withoutLandings,
 };
 
-/** Plays rollouts ("b ready") in order and delivers each message at once. Returns the last message. */
+/** Runs rollouts ("b ready") in order and delivers each message immediately. Returns the last message. */
 function lastMessage(walk: readonly string[]) {
   const { look, answer } = streamPlayer("commitStatus", line);
   const messages = walk.flatMap((it, generation) => {

@@ -9,7 +9,7 @@ import { impliesDeployed } from "../../delivery/stream/event-meaning.ts";
 import type { ReceivedState } from "../../delivery/stream/received.ts";
 import { listPossiblePositions } from "../../delivery/stream/receiver-position.ts";
 
-/** A rollout of an older commit than the receiver saw. */
+/** A rollout of a commit that is older than one that the receiver has received. */
 export interface Rollback {
   /** The newer commit; "" if the rollout is not a rollback. */
   readonly from: string;
@@ -19,8 +19,8 @@ export interface Rollback {
 
 /**
  * The order of commits for one rollout: git's order, in which a return to an earlier commit counts as "behind". If the host
- * cannot be asked at all, a pin back to a commit that ran before is "behind" too. That does not apply during an outage, because
- * the host may yet say that the commit is the newer one.
+ * cannot be queried at all, a pin back to a commit that ran before is "behind" too. That does not apply during an outage, because
+ * the host may still respond that the commit is the newer one.
  */
 export function createCommitOrder(
   { rule, rollout: { gitRepo, wanted }, journal: { reflog } }: Pick<MessageParams, "rule" | "rollout" | "journal">,
@@ -36,7 +36,7 @@ export function createCommitOrder(
 }
 
 /**
- * Finds the newer commit that the receiver saw before a rollback. The rollback may have begun with an earlier rollout: it applies
+ * Finds the newer commit that was reported before a rollback. The rollback may have begun with an earlier rollout: it applies
  * until a commit is reported that is not behind the newer one (docs/reference/guarantees-in-detail.md#order). `relation` counts a
  * return as "behind" (`createCommitOrder`). null: not known yet.
  */

@@ -11,11 +11,12 @@ import { amendLastMessage } from "../../delivery/stream/queue.ts";
 import { endFailureThread } from "../../delivery/stream/thread.ts";
 import { clearAlertedReceivers } from "../../delivery/stream/alerted-receivers.ts";
 
-// Events that a receiver did not ask for still change its position, and the next message is compared with that position.
+// Events that a receiver is not subscribed to still change its position, and the next message is compared with that position.
 
 /**
- * Counts a success that the receiver did not ask for as reported, so that the next failure is news again. If the receiver got no
- * message about this commit, its position stays, and the commit becomes `runningUnreported`. Returns true if the stream changed.
+ * Counts a success that the receiver is not subscribed to as reported, so that the next failure is reported again. If the
+ * receiver got no message about this commit, its position stays, and the commit becomes `runningUnreported`. Returns true if the
+ * stream changed.
  */
 export function recordFilteredSuccess({ stream, rule, rollout }: ReportContext): boolean {
   const position = getLastPosition(stream, rule);
@@ -54,20 +55,20 @@ export function applyRunningUnreported(
   return { ...received, acknowledged: position, possible: [] };
 }
 
-/** The last queued message that will not be withdrawn, if any. Under `latest`, waiting messages are withdrawn. */
+/** The last queued message that will not be withdrawn, if any. Under `latest`, only a message in flight is kept. */
 function getLastKeptMessage({ queue, head }: StreamState, rule: Rule): Message | undefined {
   return rule.order === "every" || head.phase === "sending" ? queue.at(-1) : undefined;
 }
 
-/** The receiver's position after `getLastKeptMessage` is delivered. */
+/** The receiver's position after the last kept message is delivered. */
 function getLastPosition(stream: StreamState, rule: Rule): ReceiverPosition | null {
   const last = getLastKeptMessage(stream, rule);
   return last === undefined ? stream.acknowledged : getFinalPosition(last);
 }
 
 /**
- * Records that the last reported or queued state has ended in `event`, which the receiver did not ask for. If that state begins
- * again, it is news. Returns true if this changed the stream.
+ * Records that the last reported or queued state has ended in `event`, which the receiver is not subscribed to. If that state
+ * begins again, it is reported. Returns true if this changed the stream.
  */
 export function endWithoutReport(stream: StreamState, rule: Rule, event: EventType): boolean {
   const position = getLastPosition(stream, rule);

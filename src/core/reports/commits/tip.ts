@@ -2,10 +2,14 @@ import { isRollbackInReflog } from "../../git/reflog.ts";
 import { type Journal, type SeenCommit, hasCommitRun, showsSuccess } from "../../delivery/stream/journal.ts";
 import type { CommitGraph } from "../../state/commit-graph.ts";
 
-// Only a rollback changes the mark of a commit that has its outcome. The journal's tip is a commit from which no earlier turn
-// descends. While Fleet's commits contain the tip, none of those turns can be rolled back, so one comparison covers them all.
+// Only a rollback changes the mark of a commit that has its outcome. The journal's tip is a commit from which no earlier commit
+// of the journal descends. While Fleet's commits contain the tip, none of those can be rolled back, so one comparison covers them
+// all.
 
-/** Moves the tip to the running commit, once no earlier turn can descend from it. Returns `journal` itself if the tip stays. */
+/**
+ * Moves the tip to the running commit, once no earlier commit of the journal can descend from it. Returns the same journal if the
+ * tip stays.
+ */
 export function advanceJournalTip(journal: Journal, graph: Pick<CommitGraph, "relation">): Journal {
   const { commits, runs } = journal;
   const running = commits.findLastIndex((it) => it.commit === runs);
@@ -14,7 +18,7 @@ export function advanceJournalTip(journal: Journal, graph: Pick<CommitGraph, "re
   const relateToRunning = (seenCommit: SeenCommit) => graph.relation(seenCommit.commit, runs);
   const fromTip = commits[tip] && relateToRunning(commits[tip]);
   if (fromTip === "unknownYet") return journal;
-  // Newest first and one at a time, because each answer may settle the older ones.
+  // Newest first and one at a time, because each response may resolve the older ones.
   const unchecked = commits.slice(fromTip === "ahead" ? tip + 1 : 0, running).reverse();
   if (!unchecked.every((it) => ["ahead", "diverged"].includes(relateToRunning(it)))) return journal;
   const updated = commits.map((it, index): SeenCommit => {
@@ -27,7 +31,7 @@ export function advanceJournalTip(journal: Journal, graph: Pick<CommitGraph, "re
 }
 
 /**
- * The replaced commits whose marks may have to change. Finished commits before the tip are left out, also while the tip's
+ * The replaced commits whose marks may have to change. Finished commits before the tip are excluded, even while the tip's
  * relation to Fleet's commit is not known yet.
  */
 export function listUnsettledCommits(
@@ -39,7 +43,7 @@ export function listUnsettledCommits(
   if (tip === undefined || current === undefined || runs === "") return others;
   const isOffTip = (commit: string) => !["same", "ahead", "unknownYet"].includes(relation(tip.commit, commit));
   if ([current.commit, runs].some(isOffTip)) return others;
-  // The commits that came in with the running commit share its failure.
+  // The commits that arrived with the running commit share its failure.
   const ranBefore = current.commit === runs && current.outcome !== "ran" ? others.findLastIndex(hasCommitRun) + 1 : Infinity;
   const end = Math.min(commits.indexOf(tip), ranBefore);
   return others.filter((it, index) => index >= end || !isMarkFinal(it) || isRollbackInReflog(reflog, it.commit, runs));

@@ -14,7 +14,7 @@ function behind(): ShopStory {
   return story;
 }
 
-test("up to Fleet 0.14, a late webhook that brings an older commit than the head ends nothing", () => {
+test("up to Fleet 0.14, a late webhook that brings an older commit than the head does not resolve GitRepoBehind", () => {
   const story = behind();
   story.shown = { webhookCommit: story.commit("second"), lastWebhookMs: 0 };
   story.push("second");
@@ -25,7 +25,7 @@ test("up to Fleet 0.14, a late webhook that brings an older commit than the head
 test.each([
   ["a pause", { paused: true }],
   ["a failed poll", { gitPolling: { status: "False", reason: "Error", message: errorOf("i/o timeout") } }],
-])("%s does not end it; the head in Fleet does", (_name, shown) => {
+])("%s does not resolve GitRepoBehind; Fleet reaching the head does", (_name, shown) => {
   const story = behind();
   story.shown = shown;
   story.pass(10 * minuteMs);
@@ -35,7 +35,7 @@ test.each([
   expect(story.told).toEqual(["GitRepoBehind third", "GitRepoCaughtUp third"]);
 });
 
-test("a branch that is one push ahead at every question is not behind while Fleet follows", () => {
+test("a branch that is one push ahead at every query is not behind while Fleet follows", () => {
   const story = new ShopStory({ events: ["GitRepoBehind", "GitRepoCaughtUp"] });
   story.showHead("push 0");
   story.restart();

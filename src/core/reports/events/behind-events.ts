@@ -24,7 +24,7 @@ interface TrackedGitRepo {
   readonly memory: RolloutMemory;
 }
 
-/** A rule that asks for these events. `reported` is the last news in its stream; null if it has none. */
+/** A rule that subscribes to these events. `reported` is the last event in its stream; null if there is none. */
 interface Subscriber {
   readonly rule: Rule;
   readonly identity: StreamIdentity;
@@ -37,9 +37,10 @@ export function wantsBehindEvents(rule: Rule): boolean {
 }
 
 /**
- * Reports `GitRepoBehind` if the host shows another head than Fleet's commit, and does so again after the next poll was due and
- * `errorGrace` has passed. Each new commit in Fleet begins that time anew, so a busy branch that Fleet follows is never behind.
- * `GitRepoCaughtUp` ends it. Only the unnamed target's rule reports them. Returns when to call again even if nothing changes.
+ * Reports `GitRepoBehind` if the branch's head on the host differs from Fleet's commit, and still differs after the next poll was
+ * due and `errorGrace` has passed. Each new commit in Fleet restarts that timer, so a busy branch that Fleet follows is never
+ * behind. `GitRepoCaughtUp` resolves it. Only the unnamed target's rule reports them. Returns when to call again even if nothing
+ * changes.
  */
 export function reportBehind(
   state: CoreState,
@@ -67,7 +68,7 @@ export function reportBehind(
       now,
     );
   });
-  // The memory is stored when the GitRepo is judged next.
+  // The memory is stored at the GitRepo's next evaluation.
   return { wakeAtMs: hasChanged ? now : wakeAtMs, effects };
 }
 
@@ -78,14 +79,14 @@ function toSubscriber({ delivery }: CoreState, rule: Rule, gitRepo: GitRepoRecor
   return { rule, identity, isKnown: true, reported: getLastReported(stream) };
 }
 
-/** The time from which another head is news; Infinity if no other head is known. */
+/** The time from which a different head is reported; Infinity if no different head is known. */
 function getOverdueMs({ timing }: Rule, { gitRepo, memory }: TrackedGitRepo): number {
   return memory.behindMs + getPollingDelayMs(gitRepo) + Math.max(timing.errorGraceMs, limits.errorGraceMinMs);
 }
 
 /**
  * GitRepoBehind or GitRepoCaughtUp; null if it is uncertain whether Fleet is behind. A state that was reported keeps its commit,
- * so that a later push is no news.
+ * so that a later push does not repeat the event.
  */
 function buildBehindMessage(
   { rule, reported }: Subscriber,

@@ -11,10 +11,10 @@ import type { BranchHead } from "../../verdict/tracking/known-commits.ts";
 const regularPollingMaxMs = 3_600_000;
 /** A poll can come a tenth of the interval late. */
 const pollingJitterRatio = 0.1;
-/** The shortest time between two requests for a branch's head, however many GitRepos need an answer. */
+/** The shortest time between two requests for a branch's head, however many GitRepos need it. */
 const queryIntervalMinMs = 60_000;
 
-/** False for a pinned, a paused and an unreadable GitRepo. Their own fields say why no new commit is deployed. */
+/** False for a pinned, a paused and an unreadable GitRepo. Their own fields explain why no new commit is deployed. */
 export function shouldFollowBranch({ revision, paused, gitPolling }: GitRepoRecord): boolean {
   return revision === "" && !paused && gitPolling?.status !== "False";
 }
@@ -27,9 +27,9 @@ export function getPollingDelayMs({ pollingDisabled, pollingIntervalMs }: GitRep
 }
 
 /**
- * Keeps the head of the GitRepo's branch known, by one routine question for all GitRepos of that branch. It is asked sooner than
- * usual if an answer is needed from one of the times `neededMs`. `head` is null if the host has not answered since the rollout
- * began: Fleet may know better than an older answer.
+ * Keeps the head of the GitRepo's branch up to date, with one routine query for all GitRepos of that branch. The query runs early
+ * if a result is needed at one of the times `neededMs`. `head` is null if the host has not responded since the rollout began,
+ * because Fleet's commit may be newer than an older response.
  */
 export function watchBranchHead(
   state: CoreState,

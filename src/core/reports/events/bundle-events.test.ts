@@ -60,7 +60,7 @@ function deliverAll(state: CoreState, at: number): readonly Message[] {
   return sent;
 }
 
-test("2,500 bundles that fail at once open no more streams than the bound; those that are gone make room for others", () => {
+test("2,500 bundles that fail at once open no more streams than the limit; deleted ones free streams for others", () => {
   expect(wantsBundleEvents(rule)).toBe(true);
   const state = newCoreState({ shard: "", repositoryPolicy: allowAnyRepository });
   const partition = failedEverywhere(2_500);
@@ -108,7 +108,7 @@ test("a failed bundle that is removed and returns healthy is reported, even if i
   };
   report(partition, now);
   report({ ...partition, view: { ...partition.view, bundleDeployments: new Map() } }, now + 1_000);
-  // A new process knows only from the streams which events were reported.
+  // A new process has only the streams to determine which events were reported.
   state.reportedBundles.clear();
   const well = assigned({ code: null, okMs: 0 });
   const settled = { writtenMs: 0, rule: { ...readyRule, applied: {}, confirmed: {} } };
@@ -119,7 +119,7 @@ test("a failed bundle that is removed and returns healthy is reported, even if i
   expect(state.delivery.streams.size).toBe(0);
 });
 
-test("a bundle event that a former holder stored late is sent, even if the bundle is healthy by now", () => {
+test("a bundle event that a previous Lease holder stored late is sent, even if the bundle is healthy by now", () => {
   const former = newCoreState({ shard: "", repositoryPolicy: allowAnyRepository });
   const every = { ...rule, order: "every" } as const;
   const partition = failedEverywhere(1);

@@ -30,8 +30,8 @@ export function wantsBundleEvents(rule: Rule): boolean {
 }
 
 /**
- * Reports the state of each bundle on each cluster to the rules that ask for it (all of one `TargetSet`). Returns when to call
- * again even if nothing changes. Costs O(BundleDeployments + those of the rules' targets for each rule).
+ * Reports the state of each bundle on each cluster to the rules that subscribe to it (all of one `TargetSet`). Returns when to
+ * call again even if nothing changes. Costs O(BundleDeployments + those of the rules' targets for each rule).
  */
 export function reportBundles(
   state: CoreState,
@@ -104,7 +104,8 @@ function reportBundle(
 }
 
 /**
- * Notes the bundle's state in `reported`. Returns true if the state can be news: a failure, a drift, or the success of a change.
+ * Records the bundle's state in `reported`. Returns true if the state is reportable: a failure, a drift, or the success of a
+ * change.
  */
 function observeBundle({ awaited, deployed }: ReportedBundles, bundle: BundleState): boolean {
   const { uid } = bundle.deployment;
@@ -114,12 +115,15 @@ function observeBundle({ awaited, deployed }: ReportedBundles, bundle: BundleSta
     return false;
   }
   if (bundle.state !== "deployed" || hasUnreportedChange || awaited.has(uid)) return true;
-  // A bundle that already ran at first sight is not reported later, not even after it was briefly unhealthy.
+  // A bundle that was already running when first observed is not reported later, not even after it was briefly unhealthy.
   deployed.add(uid);
   return false;
 }
 
-/** A failure or drift that was reported keeps its commit, so that a commit which leaves the bundle alone is no news. */
+/**
+ * A failure or drift that was reported keeps its commit, so that a commit which does not change the bundle does not repeat the
+ * event.
+ */
 function keepReportedCommit(message: Message, stream: StreamState | undefined): Message {
   const lastReported = stream?.gitRepoUid === message.gitRepo.uid ? getLastReported(stream) : null;
   return lastReported?.event === message.event ? { ...message, commit: lastReported.commit } : message;
@@ -162,7 +166,10 @@ function releaseAbsentStreams(
   return effects;
 }
 
-/** Forgets the rules that no longer ask for bundles. If a rule asks again, bundles that are deployed by then are not news. */
+/**
+ * Drops the state of rules that no longer subscribe to bundle events. If a rule subscribes again, bundles that are deployed by
+ * then are not reported.
+ */
 export function pruneReportedBundles(
   { reportedBundles }: CoreState,
   { gitRepo, rules }: { gitRepo: GitRepoRecord; rules: readonly Rule[] },
@@ -183,7 +190,8 @@ export function pruneReportedBundles(
 }
 
 /**
- * Bundles that were already deployed when the rule first asked are not news (docs/reference/guarantees-in-detail.md#discovery).
+ * Bundles that were already deployed when the rule first subscribed are not reported
+ * (docs/reference/guarantees-in-detail.md#discovery).
  */
 function getReportedBundles(
   state: CoreState,
@@ -214,7 +222,7 @@ function dropAbsent(uids: Set<string>, present: { readonly size: number; has(uid
   if (uids.size > present.size) for (const it of uids) if (!present.has(it)) uids.delete(it);
 }
 
-/** Continues the bundle streams that the former Lease holder stored late, like those loaded at the start. Costs O(streams). */
+/** Continues the bundle streams that the previous Lease holder stored late, like those loaded at the start. Costs O(streams). */
 export function adoptOpenBundleStreams({ delivery, reportedBundles, toEvaluate }: CoreState): void {
   for (const { identity, key, gitRepoUid } of delivery.streams.values()) {
     if (!identity.subject.startsWith(bundlePrefix)) continue;

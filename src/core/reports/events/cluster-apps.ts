@@ -12,7 +12,7 @@ import type { AppsByGitRepo, ClusterDeparture } from "../../state/cluster-watch.
 import type { CoreState } from "../../state/core-state.ts";
 import type { Stage } from "../../verdict/stage.ts";
 
-/** Returns a function that finds a cluster's apps. It reads each GitRepo once, however many clusters are asked for. */
+/** Returns a function that finds a cluster's apps. It reads each GitRepo once, however many clusters are looked up. */
 export function createClusterAppFinder(state: CoreState, now: number): (cluster: ClusterRecord) => AppsByGitRepo {
   const cache = new Map<string, ReadonlyMap<string, readonly AppIdentity[]>>();
   return (cluster) => {
@@ -57,8 +57,8 @@ export interface RoutedApp {
 }
 
 /**
- * Returns a function that finds the cluster's apps whose own events go to a rule's receiver. Its readers may not know of the
- * others: they are another team's, or an override, an annotation or `when` has moved or muted them.
+ * Returns a function that finds the cluster's apps whose own events go to a rule's receiver. The other apps must not be disclosed
+ * to it: they belong to another team, or an override, an annotation or `when` has rerouted or muted them.
  */
 export function createReceiverAppFilter(
   state: CoreState,
@@ -77,13 +77,13 @@ export function createReceiverAppFilter(
   const byReceiver = Map.groupBy(reported, (it) => getReceiverKey(it.rule));
   return (receiverRule) =>
     (byReceiver.get(getReceiverKey(receiverRule)) ?? [])
-      // A tenant that has shaped the request reads it, whatever the address.
+      // A tenant that has customized the request can read it, whatever the address.
       .filter(({ rule, isForeign }) => !isForeign || (rule.owner ?? receiverRule.owner) === undefined)
       .flatMap(({ rule, own }) => own.map((app) => ({ app, rule })))
       .filter((it) => passesFilter(state, cluster, it));
 }
 
-/** An override that applies without its default has that one's name, but may be of another kind. */
+/** An override that applies without its default has the default's name, but may be of another kind. */
 function getReceiverKey({ notification, destination, config }: Rule): string {
   return [notification.name, destination, getReceiverAddress(config)].join("/");
 }

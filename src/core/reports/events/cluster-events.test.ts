@@ -49,7 +49,7 @@ class Player {
   readonly stored = new Map<string, DeliveryDocument>();
   now = startMs;
   isReceiverDown = false;
-  /** Set to a list: the requests that the receiver has not answered, by their streams. */
+  /** If set to a list, it collects the requests that are awaiting a response, by their streams. */
   unanswered: string[] | null = null;
   #state;
 
@@ -138,7 +138,7 @@ describe("clusters that go offline and come back", () => {
     expect(player.reported).toEqual(["ClusterOnline c1 by all"]);
   });
 
-  test("first sight: an offline cluster is only remembered, and its return is reported", () => {
+  test("a cluster that is offline at the first check is only recorded, and its return is reported", () => {
     const player = new Player({ clusters: [cluster("c1", startMs - minutes(600)), cluster("new", 0)] });
     player.until(startMs + minutes(120));
     expect(player.reported).toEqual([]);
@@ -162,7 +162,7 @@ describe("clusters that go offline and come back", () => {
     expect(player.reported.slice(1)).toEqual(["ClusterOnline c1 by all", "ClusterOffline c2 by all"]);
   });
 
-  test("a Notification that was gone for more than a day starts at first sight", () => {
+  test("a Notification that was gone for more than a day is treated as new", () => {
     const player = new Player({ clusters: [cluster("c1", startMs)] });
     player.until(startMs + minutes(60));
     player.feed(removed);
@@ -174,7 +174,7 @@ describe("clusters that go offline and come back", () => {
     expect(player.reported).toEqual(["ClusterOffline c1 by all"]);
   });
 
-  test("after a restart nothing is sent twice, and silent agents get one more interval to check in", () => {
+  test("after a restart nothing is sent twice, and overdue agents get one more interval to check in", () => {
     const first = new Player({ clusters: [cluster("c1", startMs), cluster("c2", startMs + minutes(110))] });
     first.until(startMs + minutes(120));
     expect(first.reported).toEqual(["ClusterOffline c1 by all"]);
@@ -200,7 +200,7 @@ describe("clusters that go offline and come back", () => {
     expect(player.reported).toEqual(["ClusterOffline c2 by all"]);
   });
 
-  test("a watch that is cut makes no cluster silent, until it has caught up", () => {
+  test("no cluster is reported offline while a watch is down, until it has caught up", () => {
     const player = new Player({ clusters: [cluster("c1", startMs), cluster("c2", startMs)], watchedUntilMs: startMs });
     player.until(startMs + minutes(60));
     expect(player.reported).toEqual([]);
@@ -208,7 +208,7 @@ describe("clusters that go offline and come back", () => {
     expect(player.reported).toEqual(["ClusterOffline c2 by all"]);
   });
 
-  test("an agent whose clock falls ever further behind is heard", () => {
+  test("an agent whose clock falls ever further behind stays online", () => {
     const player = new Player({ clusters: [cluster("c1", startMs - minutes(30))] });
     for (let passed = 10; passed <= 300; passed += 15) {
       player.until(startMs + minutes(passed));
@@ -248,7 +248,7 @@ describe("clusters that go offline and come back", () => {
 
   const gone: CoreInput = { kind: "fleet", change: { kind: "remove", recordKind: "Cluster", uid: "c1" } };
 
-  test("a cluster that is deleted while it is offline is forgotten after a day", () => {
+  test("the stream of a cluster that is deleted while it is offline is deleted after a day", () => {
     const player = new Player({ clusters: [cluster("c1", startMs)] });
     player.until(startMs + minutes(60));
     player.feed(gone);

@@ -42,17 +42,20 @@ interface ClusterApps {
 interface ClusterReportContext {
   /** The keys of the streams that have a cluster and a rule. */
   readonly open: Set<string>;
-  /** By `getSeenKey`: the destinations that have watched clusters before this pass, and the silences that they have got. */
+  /**
+   * By `getSeenKey`: the destinations that have watched clusters before this check, and the offline events that they have
+   * received.
+   */
   readonly seen: () => ReadonlyMap<string, readonly StreamState[]>;
   readonly getApps: (cluster: ClusterRecord) => ClusterApps;
-  /** The clusters of one workspace, and those of them that are away or have a stream. */
+  /** The clusters of one workspace, and those of them that have missed check-ins or have a stream. */
   readonly statuses: readonly ClusterLiveness[];
   readonly affected: readonly ClusterLiveness[];
 }
 
 /**
- * Reports the clusters that are silent, are back, or have left. A Notification covers the Clusters of its namespace, and a
- * ClusterNotification all. Each receiver gets the clusters whose apps it reports (`selectAppsToName`).
+ * Reports the clusters that are offline, are back, or were removed. A Notification covers the Clusters of its namespace, and a
+ * ClusterNotification covers all. Each receiver gets the clusters whose apps it reports (`selectAppsToName`).
  */
 export function reportClusters(state: CoreState, { workspaces, departures }: ClusterCheck, now: number): DeliveryEffect[] {
   const [open, find, found] = [new Set<string>(), createClusterAppFinder(state, now), new Map<ClusterRecord, ClusterApps>()];
@@ -139,7 +142,7 @@ function reportToDestination(
   const allowed = new Map<string, ReadonlySet<ClusterLiveness>>();
   const isAllowed = (status: ClusterLiveness, { targets: own, hasPresetEvents }: Rule) => {
     if (!allowed.has(own.key)) allowed.set(own.key, findAllowedOffline(state, { statuses, own }, now));
-    // Whoever lists the events wants each silence.
+    // A rule that lists its events explicitly gets every offline cluster, regardless of `maxOffline`.
     return hasPresetEvents === true && allowed.get(own.key)?.has(status) === true;
   };
   const effects: DeliveryEffect[] = [];
@@ -169,7 +172,10 @@ function reportToDestination(
   return effects;
 }
 
-/** True if a new receiver must get a silence from before its time: its destination has watched, and has not delivered it. */
+/**
+ * True if a new receiver must be notified of a cluster that went offline earlier: its destination was already watching, and has
+ * not delivered the event.
+ */
 function isUndelivered(
   seen: ReturnType<ClusterReportContext["seen"]>,
   { identity, rule, cluster }: Omit<ReceiverStream, "receiver"> & { cluster: ClusterRecord },
@@ -179,7 +185,7 @@ function isUndelivered(
   );
 }
 
-/** Only a joined message gains from naming a cluster early. */
+/** Only a joined message benefits from reporting a cluster early. */
 function isOfflineForRule(rule: Rule, { state, isEarly }: ClusterLiveness): boolean {
   return state === "silent" && (isEarly !== true || getEventJoinMode(rule) !== undefined);
 }
@@ -187,12 +193,12 @@ function isOfflineForRule(rule: Rule, { state, isEarly }: ClusterLiveness): bool
 /** The apps that the receiver reports; null if it reports none of them, and does not get every cluster. */
 function selectAppsToName(state: CoreState, { receiver, rule, apps }: Omit<ReceiverStream, "identity"> & { apps: ClusterApps }) {
   const reported = apps.reportedBy(rule);
-  // This shard does not see the apps of the others.
+  // This shard does not watch the apps of other shards.
   const mayHaveUnseenApps = apps.isEmpty && receiver.isFirst && state.gitReposElsewhere.size > 0;
   return reported.length > 0 || receiver.getsAll || mayHaveUnseenApps ? reported : null;
 }
 
-/** Reports a cluster that has left with apps, or whose silence was reported. */
+/** Reports a removed cluster that had apps, or that was reported as offline. */
 function reportDeparture(state: CoreState, departure: ClusterDeparture, now: number): DeliveryEffect[] {
   const { cluster } = departure;
   const { reportedBy } = routeApps(state, departure, now);

@@ -15,9 +15,9 @@ import { type RoutedApp, getClusterStage } from "./cluster-apps.ts";
 import { getLastReported, recordUnsentEvent, reportEvent } from "./report-event.ts";
 import { type ClusterLiveness, getOutageWindowMs } from "./liveness.ts";
 
-// The messages of one cluster's stream. cluster-events.ts decides which streams there are.
+// The messages of one cluster's stream. cluster-events.ts decides which streams exist.
 
-/** Each silent cluster stores its message, and there may be a thousand. */
+/** Each offline cluster stores its message, and there may be a thousand. */
 const listedMax = 20;
 
 interface ClusterStream {
@@ -29,21 +29,20 @@ interface OfflineCluster extends ClusterStream {
   readonly status: ClusterLiveness;
   /** The cluster's apps that the receiver reports. */
   readonly apps: readonly RoutedApp[];
-  /** True if the receiver is new. A cluster that is silent at first sight is remembered but not reported. */
+  /** True if the receiver is new. A cluster that is already offline at the first check is recorded but not reported. */
   readonly isFirstCheck: boolean;
 }
 
-/** True if the receiver knows that the cluster is silent, or is about to. */
+/** True if the receiver has been notified that the cluster is offline, or is about to be. */
 export function isReportedOffline(stream: StreamState | undefined): boolean {
   return stream !== undefined && getLastReported(stream)?.event === "ClusterOffline";
 }
 
-/** True if the silence is news to the receiver. */
 export function shouldReportOffline(stream: StreamState | undefined, rule: Rule): boolean {
   return stream === undefined || !isReportedOffline(stream) || needsToPage(stream, rule);
 }
 
-/** A cluster that was named early is only late, although it has not checked in since. */
+/** A cluster that was reported early has the state "late", although it has not checked in since. */
 export function isBackOnline({ state, heardMs }: ClusterLiveness, stream: StreamState | undefined): boolean {
   return state === "heard" || (state === "late" && heardMs > (stream?.sharedAlert?.openedMs ?? -Infinity));
 }
@@ -55,7 +54,7 @@ export function reportClusterOffline(state: CoreState, offline: OfflineCluster, 
   const message = composeClusterMessage(state, { rule: offline.rule, cluster, event: "ClusterOffline", apps }, now);
   const rule = keepPagerOrder(applyAppFilters(offline.rule, message, apps));
   if (known === undefined && (isFirstCheck || evaluateRuleFilter(rule, message).kind === "no")) {
-    // A silence that the filter rejects is not remembered, so it is reported if a label or an edit lets it pass later.
+    // An offline event that the filter rejects is not recorded, so it is reported if a label or an edit lets it pass later.
     const wantsReturn = evaluateRuleFilter(rule, { ...message, event: "ClusterOnline" }).kind !== "no";
     if (isFirstCheck || wantsReturn) recordUnsentEvent(state.delivery, { identity, rule, message }, now);
     return [];
@@ -65,10 +64,10 @@ export function reportClusterOffline(state: CoreState, offline: OfflineCluster, 
   return reportEvent(state.delivery, { identity, rule, message, isNormal: false, joinCriteria }, now).effects;
 }
 
-/** The likeness of a message that begins no trouble is not compared. */
+/** Join criteria are compared only for a message that begins a problem. */
 const noJoinCriteria = { facts: [], sinceMs: 0, windowMs: 0 };
 
-/** Reports that the cluster is back or has left. Without a message, the stream only gets its present rule. */
+/** Reports that the cluster is back or was removed. Without a message, only the stream's rule is updated. */
 export function reportOfflineEnd(
   { delivery }: CoreState,
   { identity, rule: configured, message }: ClusterStream & { readonly message: Message | null },
@@ -76,14 +75,14 @@ export function reportOfflineEnd(
 ): DeliveryEffect[] {
   const known = delivery.streams.get(toStreamKey(identity));
   const wasSent = known !== undefined && isReportedOffline(known) && (known.sequence > 0 || known.queue.length > 0);
-  // The cluster's labels may have changed since `when` accepted its silence.
+  // The cluster's labels may have changed since `when` accepted its offline event.
   const passes =
     wasSent && message !== null && (isPager(configured.config) || mayAcceptEvent(configured, { type: message.event }));
   const rule = keepPagerOrder(passes ? { ...configured, when: null } : configured);
   return reportEvent(delivery, { identity, rule, message, isNormal: true, joinCriteria: noJoinCriteria }, now).effects;
 }
 
-/** A pager pages nobody for a key that is still open, so no silence may replace the resolve of the last one. */
+/** A pager does not page for a key that is still open, so an offline event must not replace the resolve of the last one. */
 function keepPagerOrder(rule: Rule): Rule {
   return isPager(rule.config) ? withOrderEvery(rule) : rule;
 }

@@ -55,7 +55,7 @@ export function buildClusterIdentity(
   return { notification, destination, gitRepoNamespace: cluster.namespace, gitRepoName: "", target: "", subject };
 }
 
-/** The start of the subject of a stream that only records that a receiver has asked for a namespace's clusters. */
+/** The subject prefix of a stream that only records that a receiver has subscribed to a namespace's clusters. */
 export const watchSubject = "clusters";
 
 export function buildWatchIdentity(rule: ReportingRule, namespace: string, override: string): StreamIdentity {
@@ -67,5 +67,5 @@ export function isClusterStream({ gitRepoName }: StreamIdentity): boolean {
   return gitRepoName === "";
 }
 
-/** The start of the subjects of streams that report apps whose clusters are no longer targeted. */
+/** The subject prefix of streams that report apps whose clusters are no longer targeted. */
 export const untargetedPrefix = "untargeted/";

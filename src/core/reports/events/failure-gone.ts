@@ -25,9 +25,9 @@ interface RemovedStream {
 }
 
 /**
- * Ends the failure or the living message (a chat message that is edited in place) of a GitRepo or target that is gone, so that no
- * alert stays open and no message says "deploying" for ever. The message goes into the rollout's own stream, where it cannot
- * overtake what it ends. A history gets every real removal, but no change of the targets. Calling this again is harmless.
+ * Resolves the failure, or finishes the edited-in-place chat message, of a GitRepo or target that is gone. Otherwise an alert
+ * would stay open, or a message would show "deploying" for ever. The message goes into the rollout's own stream, where it cannot
+ * overtake what it ends. A history gets every real removal, but no change of the targets. Idempotent.
  */
 export function reportFailureGone(
   state: DeliveryState,
@@ -42,7 +42,7 @@ export function reportFailureGone(
   // `when` accepted the failure. It is not evaluated on the GitRepo again, because the GitRepo's labels are gone.
   if (!mayAcceptEvent(rule, { type: "GitRepoRemoved", endsFailure })) return;
   const message = buildClosingMessage(stream, { commitResults: [], pullRequests: [] }, now);
-  // A receiver that asks for every deletion gets this one from `reportGitRepoRemoved`, and must not get it twice.
+  // A receiver that subscribes to every deletion gets this one from `reportGitRepoRemoved`, and must not get it twice.
   const isOfWhole = isDeleted && !isHistoryRule(rule) && rule.target === "" && endsRollout === undefined;
   if (isOfWhole && evaluateRuleFilter(rule, message).kind === "yes") return;
   setOrphanRule(stream, rule);
@@ -71,15 +71,15 @@ function findWhatRemovalEnds(
   return endsFailure || isRemovalQueued || endsRollout ? { endsFailure, endsRollout } : null;
 }
 
-/** True if the stream's living message says, or is about to say, that a commit is on its way. */
+/** True if the stream's edited-in-place message shows, or is about to show, a rollout in progress. */
 export function showsRollout(stream: StreamState, rule: Rule): boolean {
   const last = stream.queue.at(-1) ?? listPossiblePositions(stream).at(-1);
   return editsMessageInPlace(rule.config) && last !== undefined && isUnsettledEvent(last.event);
 }
 
 /**
- * Ends the failure or drift of a bundle that has left its cluster; undefined if there is none, or the rule does not ask for its
- * end.
+ * Resolves the failure or drift of a bundle that has left its cluster; undefined if there is none, or the rule does not subscribe
+ * to the removal.
  */
 export function reportBundleGone(
   state: DeliveryState,

@@ -21,7 +21,7 @@ import { isHistoryRule } from "../../notification/resolving/context-conflicts.ts
 const addedMsMax = 86_400_000;
 
 /**
- * Reports `GitRepoAdded` for a GitRepo that was created with or after the Notification. This concerns the whole GitRepo, so only
+ * Reports `GitRepoAdded` for a GitRepo that was created with or after the Notification. This is about the whole GitRepo, so only
  * the unnamed target's rule reports it. The stream stays open, or each restart would report it again.
  */
 export function reportGitRepoAdded(
@@ -32,7 +32,7 @@ export function reportGitRepoAdded(
   if (rule.target !== "" || !wantsGitRepoEvents(rule)) return [];
   const identity = buildGitRepoIdentity(rule, gitRepo);
   const known = state.delivery.streams.get(toStreamKey(identity));
-  // A waiting message is sent by the current rule, whether that asks for `GitRepoAdded` or `GitRepoRemoved`.
+  // A queued message is sent with the current rule, whether that subscribes to `GitRepoAdded` or `GitRepoRemoved`.
   if (known !== undefined) applyStreamRule(state.delivery, { stream: known, rule }, now);
   if (!mayAcceptEvent(rule, { type: "GitRepoAdded" }))
     return known?.queue.at(-1)?.event === "GitRepoAdded"
@@ -69,7 +69,7 @@ export function reportGitRepoRemoved(state: CoreState, stream: StreamState, now:
   const commit = last?.key?.commit ?? listPossiblePositions(predictReceived(stream, rule)).at(-1)?.commit ?? "";
   const key = { gitRepoUid: stream.gitRepoUid, commit, generation: 0, forceSyncGeneration: 0 };
   const bare = composeEventMessage({ event: "GitRepoRemoved", target: "", gitRepo, key, startedMs: 0, failure: "" }, now);
-  // The message is about the whole GitRepo, and a stream knows only the bundles of its target.
+  // The message is about the whole GitRepo, and a stream records only the bundles of its target.
   const whole = rule.targets.targets.length === 1 && state.delivery.streams.get(toStreamKey({ ...identity, subject: "" }));
   const message = whole ? addRemovedBundles(bare, whole.journal) : bare;
   reportEvent(state.delivery, { identity: buildGitRepoIdentity(rule, gitRepo), rule, message, isNormal: false }, now);

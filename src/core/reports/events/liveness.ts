@@ -6,7 +6,7 @@ import { findOfflineAllowance } from "../../state/offline-allowance.ts";
 import type { WakeTimer } from "../../verdict/wake-timer.ts";
 import { getAllowedOffline } from "../../verdict/clusters/exclude-offline.ts";
 
-// Decides which clusters are silent, for both the cluster events and their gauge.
+// Decides which clusters are offline, for both the cluster events and their gauge.
 
 /** What a cluster's check-ins show. */
 export interface ClusterLiveness {
@@ -14,16 +14,18 @@ export interface ClusterLiveness {
   /** The time of its last check-in, by the core's clock. */
   readonly heardMs: number;
   /**
-   * - late: it has missed a check-in, which says nothing yet.
-   * - redeployed: only the time of its agent's redeploy is known. It may have been silent before that, so it is not back.
-   * - unproven: it is silent by the clock, but its agent may have had no way to check in, or Signalman none to see that.
+   * - heard: it is checking in.
+   * - late: it has missed a check-in, which proves nothing yet.
+   * - redeployed: only the time of its agent's redeploy is known. It may have been offline before that, so it is not back.
+   * - unproven: its deadline has passed, but its agent may have been unable to check in, or Signalman unable to observe it.
+   * - silent: it is offline.
    */
   readonly state: "joining" | "heard" | "late" | "redeployed" | "unproven" | "silent";
   /** Set with "silent" if it has missed only two check-ins, but stopped together with a cluster that has missed three. */
   readonly isEarly?: true;
 }
 
-/** The deadlines that the clock must reach, and those that the watches must. */
+/** The deadlines that the clock must reach, and those that the watches must reach. */
 export interface LivenessTimers {
   readonly timer: WakeTimer;
   readonly watched: WakeTimer;
@@ -34,12 +36,11 @@ const reconnectMs = 300_000;
 /** The nodes of one outage can fail this far apart. */
 const outageSpreadMs = 120_000;
 
-/** Clusters whose last check-ins are no further apart have gone silent together. */
+/** Clusters whose last check-ins are within this interval count as one outage. */
 export function getOutageWindowMs({ checkinIntervalMs }: ClusterRecord): number {
   return checkinIntervalMs + outageSpreadMs;
 }
 
-/** Judges the clusters of one workspace. */
 export function evaluateWorkspaceLiveness(
   state: CoreState,
   clusters: readonly ClusterRecord[],
@@ -47,7 +48,8 @@ export function evaluateWorkspaceLiveness(
 ): readonly ClusterLiveness[] {
   const statuses = clusters.map((it) => evaluateLiveness(state, it, timers));
   if (statuses.every((it) => it.state !== "late")) return statuses;
-  // Each agent has its own moment within the interval. So clusters that die together would be found one by one, over that time.
+  // Each agent checks in at its own offset within the interval. Without this, clusters that fail together would be detected one
+  // by one.
   const lastMs = statuses.reduce((ms, it) => (it.state === "silent" ? Math.max(ms, it.heardMs) : ms), -Infinity);
   const isSameOutage = (it: ClusterLiveness) => it.state === "late" && it.heardMs <= lastMs + it.cluster.checkinIntervalMs;
   return statuses.map((it) => (isSameOutage(it) ? { ...it, state: "silent", isEarly: true } : it));
@@ -67,14 +69,14 @@ function evaluateLiveness(
     if (cluster.isLastSeenEstimated === true) return { cluster, heardMs, state: "redeployed" };
     return { cluster, heardMs, state: isLate ? "late" : "heard" };
   }
-  // This process may have begun because the management cluster is back.
+  // This process may have started because the management cluster is back.
   const dueMs = Math.max(offlineMs, clusterWatch.syncedMs + Math.max(getCheckinGapMaxMs(cluster), reconnectMs));
   return { cluster, heardMs, state: timer.hasPassed(dueMs) && watched.hasPassed(dueMs) ? "silent" : "unproven" };
 }
 
 /**
- * The clusters that are not heard, but whose silence `maxOffline` allows. Once more are silent, only those stay allowed that were
- * silent before that outage. Otherwise the clusters that are always away would keep its alert open.
+ * The clusters that are not checking in, but that `maxOffline` tolerates. Once the limit is exceeded, only those that were
+ * offline before that outage stay tolerated. Otherwise the clusters that are always offline would keep the outage's alert open.
  */
 export function findAllowedOffline(
   state: CoreState,

@@ -54,8 +54,8 @@ export function orphanClusterStreams(state: CoreState, { open, workspaces }: Clu
 }
 
 /**
- * Reports the cluster's return where its silence was reported, although no rule is in effect for it. A suspended pager keeps that
- * message until it is resumed, so that a later silence pages again.
+ * Reports the cluster's return to a receiver that was notified of its outage, although no rule is in effect for it. A suspended
+ * pager keeps that message until it is resumed, so that a later outage pages again.
  */
 function reportWithoutRule(state: CoreState, { stream, status }: { stream: StreamState; status: ClusterLiveness }, now: number) {
   const { identity } = stream;
@@ -69,7 +69,7 @@ function reportWithoutRule(state: CoreState, { stream, status }: { stream: Strea
   if (!state.delivery.streams.has(stream.key)) return effects;
   const isActive = rule?.suspended === false;
   if (isActive) setOrphanRule(stream, rule);
-  // A muted stream is kept as long as its cluster, and holds no shared alert open.
+  // A muted stream is kept as long as its cluster exists, and does not keep a shared alert open.
   const isMuted = current?.suspended === true || (isActive && isReportedOffline(stream));
   const reason = isActive && isResolveMessage(stream.queue.at(-1)) ? "vacant" : isMuted ? "muted" : "unreported";
   orphanStream(state.delivery, { stream, reason }, now);
@@ -92,7 +92,7 @@ function orphanDeletedCluster(state: CoreState, stream: StreamState, now: number
   return effects;
 }
 
-/** Ends the alert of a cluster that was deleted while no process or no rule watched. Only its name in Fleet is known. */
+/** Resolves the alert of a cluster that was deleted while no process or no rule was watching. Only its name in Fleet is known. */
 function resolveMissedDeletion(state: CoreState, stream: StreamState, now: number): DeliveryEffect[] {
   const { identity, sharedAlert } = stream;
   if (!isReportedOffline(stream)) return [];

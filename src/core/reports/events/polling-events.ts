@@ -18,7 +18,7 @@ export function wantsPollingEvents(rule: Rule): boolean {
 
 /**
  * Reports `GitRepoUnreadable` once Fleet's polls have failed for `errorGrace` (an expired token, a wrong branch, a host that is
- * down), and `GitRepoReadable` once a poll succeeds. These concern the whole GitRepo, so only the unnamed target's rule reports
+ * down), and `GitRepoReadable` once a poll succeeds. These are about the whole GitRepo, so only the unnamed target's rule reports
  * them. Returns when to call again even if nothing changes.
  */
 export function reportPolling(

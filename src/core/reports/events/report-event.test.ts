@@ -20,7 +20,7 @@ const getIdentity = ({ notification, destination }: Rule): StreamIdentity => ({
   subject: "cluster/c7",
 });
 
-/** The messages sent if the same news is repeated in each state of the first message: queued, storing, stored, sent. */
+/** The messages sent if the same event is repeated in each state of the first message: queued, storing, stored, sent. */
 function sentWhenRepeated(order: "latest" | "every"): readonly string[] {
   const state = newDeliveryState("");
   const rule = ruleOf(order);
@@ -45,11 +45,11 @@ function sentWhenRepeated(order: "latest" | "every"): readonly string[] {
   return sent;
 }
 
-test.each(["latest", "every"] as const)("news that is repeated during its delivery is sent exactly once (%s)", (order) => {
+test.each(["latest", "every"] as const)("an event that is repeated during its delivery is sent exactly once (%s)", (order) => {
   expect(sentWhenRepeated(order)).toEqual(["ClusterOffline"]);
 });
 
-/** A process that has seen the same news, and its pending save. */
+/** A process that has seen the same event, and its pending save. */
 function holder(rule: Rule, sawMs: number) {
   const state = newDeliveryState("");
   const message = createSampleMessage("ClusterOffline", { createdMs: sawMs });
@@ -59,7 +59,7 @@ function holder(rule: Rule, sawMs: number) {
 }
 
 test.each(["latest", "every"] as const)(
-  "news that two holders saw is sent once, even if the former holder's write came late (%s)",
+  "an event that two Lease holders saw is sent once, even if the previous holder's write came late (%s)",
   (order) => {
     const rule = ruleOf(order);
     const [former] = holder(rule, now - 5_000).saves;

@@ -21,10 +21,10 @@ import { parseRepositoryKey } from "../../git/parse-repository.ts";
 import type { HeadMessage } from "../../delivery/sending/joining.ts";
 
 /**
- * A report that is not about a rollout: about a cluster, one bundle on one cluster, or a GitRepo itself and its polls. There
- * may be 50,000 subjects, so a stream exists only while needed. It is **opened** by the first message, and **kept** while the
- * last reported state is not quiet (`isNormal`: deployed, online). It is **closed** once the quiet state is reported, or is
- * reached and the rule does not ask for it.
+ * A report that is not about a rollout: about a cluster, one bundle on one cluster, or a GitRepo itself and its polls. There may
+ * be 50,000 subjects, so a stream exists only while needed. It is **opened** by the first message, and **kept** while the last
+ * reported state is not normal (`isNormal`: deployed, online). It is **closed** once the normal state is reported, or is reached
+ * and the rule does not subscribe to it.
  */
 interface SubjectUpdate {
   readonly identity: StreamIdentity;
@@ -33,17 +33,17 @@ interface SubjectUpdate {
   readonly message: Message | null;
   /** True for the normal state, which a receiver assumes without any message. */
   readonly isNormal: boolean;
-  /** Set for news that a preset joins with that of other clusters or GitRepos. */
+  /** Set for an event that a preset joins with those of other clusters or GitRepos. */
   readonly joinCriteria?: JoinCriteria | undefined;
 }
 
-/** The stages of a GitRepo on all of a rule's targets. News about the GitRepo itself concerns each of them. */
+/** The stages of a GitRepo on all of a rule's targets. An event about the GitRepo itself affects each of them. */
 export type StageLookup = (rule: Rule) => readonly Stage[];
 
-/** Each GitRepo meets the trouble of its repository only with its next poll. */
+/** Each GitRepo detects a problem with its repository only at its next poll. */
 const pollsMaxMs = 3_600_000;
 
-/** The likeness of the GitRepos that have one repository, and one further fact in common. */
+/** The criteria for joining the events of GitRepos that have the same repository and the same `fact`. */
 export function buildJoinCriteria(
   { repo }: { readonly repo: string },
   { fact, sinceMs }: { fact: string; sinceMs: number },
@@ -51,12 +51,12 @@ export function buildJoinCriteria(
   return { facts: [parseRepositoryKey(repo), fact], sinceMs, windowMs: pollsMaxMs };
 }
 
-/** News whose state is certain. */
+/** An update whose state is certain. */
 interface CertainUpdate extends Pick<SubjectUpdate, "identity" | "rule"> {
   readonly message: Message;
 }
 
-/** `isOpen`: the stream still has a message to send or a state to remember. */
+/** `isOpen`: the stream still has a message to send or a state to keep. */
 interface ReportResult {
   readonly isOpen: boolean;
   readonly effects: DeliveryEffect[];
@@ -76,7 +76,7 @@ export function reportEvent(state: DeliveryState, update: SubjectUpdate, now: nu
   const endsFailure = isNormal && (known.sharedAlert !== undefined || predictReceived(known, rule).hasOpenFailure);
   const message: Message = { ...bare, ...(endsFailure && { endsFailure }) };
   if (known.gitRepoUid !== message.gitRepo.uid) resetForNewGitRepo(known, message);
-  // People hear of a trouble once, however many commits come meanwhile.
+  // A problem is reported once, however many commits arrive meanwhile.
   const isKnown =
     joinCriteria === undefined ? isReported(known, { rule, message }) : getLastReported(known)?.event === message.event;
   return isKnown
@@ -84,7 +84,7 @@ export function reportEvent(state: DeliveryState, update: SubjectUpdate, now: nu
     : queueEvent(state, { identity, rule, message, isNormal, joinCriteria }, now);
 }
 
-/** Queues a message that is news, if the rule asks for it. */
+/** Queues a message that is not yet reported, if the rule accepts it. */
 function queueEvent(state: DeliveryState, update: SubjectUpdate & CertainUpdate, now: number): ReportResult {
   const { identity, rule, message, isNormal, joinCriteria } = update;
   const known = state.streams.get(toStreamKey(identity));
@@ -119,7 +119,9 @@ function updateSharedEvent(
   return (joinCriteria ?? part.stream.sharedAlert) && leaveSharedAlert(part);
 }
 
-/** Like `reportEvent`. But if the rule asks only for the end of a state, the state is remembered, so that its end is news. */
+/**
+ * Like `reportEvent`. But if the rule subscribes only to the recovery, the problem is recorded, so that its recovery is reported.
+ */
 export function reportOrRecordEvent(state: DeliveryState, update: SubjectUpdate, now: number): DeliveryEffect[] {
   const { identity, rule, message, isNormal } = update;
   if (state.streams.has(toStreamKey(identity))) return reportEvent(state, update, now).effects;
@@ -140,7 +142,7 @@ export function recordFilterError(
   return [{ kind: "note", note: { kind: "undecided", stream: toStreamKey(identity), message, rule, reason: error } }];
 }
 
-/** Records a state that is not quiet without sending it, so that its end is news. */
+/** Records an abnormal state without sending it, so that its recovery is reported. */
 export function recordUnsentEvent(state: DeliveryState, { identity, rule, message }: CertainUpdate, now: number): void {
   const stream = openEventStream(state, { identity, rule, message }, now);
   assumeReceived(stream, message);
@@ -160,22 +162,22 @@ export function applyStreamRule(state: DeliveryState, { stream, rule }: { stream
   resumeStream(state, stream, now);
 }
 
-/** Forgets the receiver's positions: they concern a former GitRepo of this name, whose deletion was missed. */
+/** Clears the receiver's positions: they belong to a previous GitRepo of this name, whose deletion was missed. */
 function resetForNewGitRepo(stream: StreamState, { gitRepo }: Message): void {
   attachGitRepo(stream, gitRepo);
   clearPositions(stream);
 }
 
 /**
- * True if the receiver has this news, or will get it from messages that cannot be withdrawn. Without an acknowledgement it may
- * have nothing: a message that is being stored or sent is only possible, and would be lost if it left the queue.
+ * True if the receiver has this event, or will get it from messages that cannot be withdrawn. Without an acknowledgement it may
+ * have nothing: a message that is being stored or sent may not arrive, and would be lost if it left the queue.
  */
 function isReported(stream: StreamState, { rule, message }: { rule: Rule; message: Message }): boolean {
   const isSameEvent = (it: Pick<ReceiverPosition, "event" | "commit">) =>
     it.event === message.event && it.commit === message.commit;
   const last = stream.queue.at(-1);
   const isQueued = last !== undefined && last.gitRepo.uid === message.gitRepo.uid && isSameEvent(getFinalPosition(last));
-  // Under `latest` an equal waiting message stays: the acknowledged position may be of a former GitRepo of that name.
+  // Under `latest` an equal queued message stays: the acknowledged position may belong to a previous GitRepo of that name.
   if (last !== undefined && (isQueued || rule.order === "every")) return isQueued && rule.order === "every";
   return (
     stream.acknowledged !== null &&
@@ -183,7 +185,7 @@ function isReported(stream: StreamState, { rule, message }: { rule: Rule; messag
   );
 }
 
-/** Withdraws messages that are no longer true, and closes the stream if nothing is left to send or to remember. */
+/** Withdraws messages that are no longer true, and closes the stream if nothing is left to send or to keep. */
 function settleStream(
   state: DeliveryState,
   { stream, rule, isNormal }: { stream: StreamState; rule: Rule; isNormal: boolean },
@@ -195,7 +197,7 @@ function settleStream(
   return { isOpen, effects };
 }
 
-/** The last news that the receiver has, may have, or is about to get; null if there is none. */
+/** The last event that the receiver has, may have, or is about to get; null if there is none. */
 export function getLastReported(stream: StreamState): ReceiverPosition | null {
   const last = stream.queue.at(-1);
   return last === undefined ? (listPossiblePositions(stream).at(-1) ?? null) : getFinalPosition(last);

@@ -25,7 +25,7 @@ export function buildApplicationRollout(whole: Rollout, all: TargetBundles, { re
   });
 }
 
-/** The verdict on the first of the bundles that fails or waits. Bundles that have nothing to explain have only a phase. */
+/** The verdict on the first of the bundles that fails or waits. Bundles without a problem or a wait have only a phase. */
 function selectVerdict(own: readonly TargetBundle[], whole: Rollout, { countClusters }: TargetBundles): Rollout {
   const verdicts = own.flatMap((it) => computeAppHealth(it, whole).commitVerdict ?? []);
   const unready = verdicts.find((it) => it.phase === "failed") ?? verdicts.find((it) => it.phase === "deploying");
@@ -44,13 +44,16 @@ function selectVerdict(own: readonly TargetBundle[], whole: Rollout, { countClus
   };
 }
 
-/** The origin of a failure is counted in commits of the configuration, which say nothing about those of the application. */
+/** The cause of a failure is a commit of the configuration repository, which is unrelated to the application's commits. */
 function toApplicationFailure(failure: Failure): Failure {
   const { causeCommit: _causeCommit, ...own } = adoptFailure(failure);
   return own;
 }
 
-/** Keeps what shows where a bundle has changed. The application's readers may not be allowed to see its charts and images. */
+/**
+ * Keeps only the fields that show where a bundle has changed. The application's readers may not be allowed to see its charts and
+ * images.
+ */
 function stripConfiguration(bundle: TargetBundle): TargetBundle {
   const { name, app, revision, digest, stages, parts, keepsResources } = bundle.facts;
   const bareParts = parts?.map((it) => ({ stage: it.stage, clusters: it.clusters, digest: it.digest }));

@@ -12,7 +12,8 @@ import { type SubjectAction, type RuleWithStreams, treatAsChange } from "./subje
 import { isPreviewSubject, toPreviewSubject } from "../../delivery/stream/followed-subjects.ts";
 
 /**
- * A pull request is often opened after its branch was deployed. So the host is asked again, after a share of the rollout's age.
+ * A pull request is often opened after its branch was deployed, so the host is queried again after a fraction of the rollout's
+ * age.
  */
 const pollInterval = { minMs: 60_000, maxMs: 600_000, ageRatio: 0.1 } as const;
 
@@ -48,7 +49,7 @@ function findAwaitingPullRequest({ journal, row }: StreamState, { key }: Rollout
   return seenCommit?.commit === key.commit && !isDeliveredOrSkipped(seenCommit) ? row?.previewOf : undefined;
 }
 
-/** `open` is null until the host has answered since the rollout began. */
+/** `open` is null until the host has responded since the rollout began. */
 function pollOpenPullRequests(
   git: GitCache,
   { gitRepo, startedMs }: Rollout,
@@ -58,7 +59,7 @@ function pollOpenPullRequests(
   if (repository === null || gitRepo.revision !== "") return { open: [], wakeAtMs: Infinity };
   const query = { kind: "openPullRequests", repository, branch: getTrackedRef(gitRepo) } as const;
   const { pullRequests = null, requestedMs = -Infinity } = git.openPullRequests(query) ?? {};
-  // A start time that another machine stored may lie in the future. The host must not be asked without pause until then.
+  // A start time that another machine stored may be in the future. The host must not be queried continuously until then.
   const isFresh = requestedMs >= startedMs || (pullRequests !== null && startedMs > now);
   const pauseMs = Math.min(
     Math.max(Math.round((requestedMs - startedMs) * pollInterval.ageRatio), pollInterval.minMs),

@@ -19,16 +19,12 @@ import { listSourceActions } from "./sources.ts";
 import { isRemovalRollout } from "../../message/is-removal.ts";
 
 /**
- * Which pull requests does a rollout concern? Always those that its commits merged. A comment can ask for more:
- *
- * | field         | pull requests                           | reported by                                          |
- * |---------------|-----------------------------------------|------------------------------------------------------|
- * | `cherryPicks` | the originals of its copied commits     | the GitRepo's stream, whose ledger then lists them   |
- * | `sources`     | those of the applications that it bumps | a stream for each application, in its own repository |
- * | `previews`    | the open ones of its branch             | a stream for each of them                            |
- *
- * Shows the rollout to each of these streams. They do not wait for each other, so a bad reference stops no other report. Only the
- * GitRepo's own stream stores `memory`.
+ * A rollout always affects the pull requests that its commits merged. A comment destination can enable more:
+ * - `cherryPicks`: the originals of its cherry-picked commits, which the ledger of the GitRepo's stream then lists.
+ * - `sources`: those of the applications that it bumps. Each application has a stream in its own repository.
+ * - `previews`: the open pull requests of its branch. Each of them has a stream.
+ * Reconciles each of these streams with the rollout. They do not wait for each other, so a bad reference blocks no other report.
+ * Only the GitRepo's own stream stores `memory`.
  */
 export function reconcileRelatedStreams(
   state: CoreState,
@@ -52,7 +48,7 @@ export function reconcileRelatedStreams(
   };
 }
 
-/** Shows a rollout to the streams of the rule's applications and previews. */
+/** Reconciles the streams of the rule's applications and previews. */
 function reconcileSubjectStreams(state: CoreState, evaluated: EvaluatedRule, now: number): ReportResult {
   const { delivery } = state;
   const { rule } = evaluated;

@@ -17,7 +17,10 @@ interface Application extends RuleWithStreams {
   readonly bundles: readonly BundleRecord[];
 }
 
-/** The applications that the target's bundles name by a label. A label gives only a commit: the Notification gives the repository. */
+/**
+ * The applications that the target's bundles reference by a label. A label specifies only a commit; the Notification specifies
+ * the repository.
+ */
 export function listSourceActions(state: CoreState, context: RuleWithStreams, now: number): readonly SubjectAction[] {
   const sources = listRuleSources(context.rule);
   if (sources.length === 0) return [];
@@ -76,7 +79,7 @@ function decideSourceAction(state: CoreState, application: Application, now: num
   return { subject, kind: "report", rollout: own, graph };
 }
 
-/** The labelled bundles that go to a cluster of the rule's target. */
+/** The labelled bundles that are deployed to a cluster of the rule's target. */
 function listLabelledBundles({ rule, partition: { view, matchTarget } }: RuleWithStreams): readonly BundleRecord[] {
   const labelled = [...view.bundles.values()].filter((it) => it.sourceLabels !== undefined && !it.deleting);
   if (labelled.length === 0) return [];

@@ -18,11 +18,11 @@ export interface RuleWithStreams extends EvaluatedRule {
 }
 
 /**
- * What a rollout means for the stream of `subject`.
- *
- * - report: `rollout` is the rollout as the stream's pull requests see it, and `graph` is their git history.
- * - hold: nothing can be said now. What was said stays.
- * - vacant: the application is no longer deployed · unreported: the pull request is closed.
+ * What to do with the stream of `subject` for a rollout.
+ * - report: reconcile it. The action has the rollout and the git history for the stream's pull requests.
+ * - hold: nothing can be reported now. What was reported stays.
+ * - vacant: the application is no longer deployed.
+ * - unreported: the pull request is closed.
  */
 export type SubjectAction = { readonly subject: string } & (
   | { readonly kind: "report"; readonly rollout: Rollout; readonly graph: CommitGraph }
@@ -30,7 +30,7 @@ export type SubjectAction = { readonly subject: string } & (
   | { readonly kind: "vacant" | "unreported"; readonly graph: CommitGraph }
 );
 
-/** The rollout for pull requests that want its outcome, even if Fleet had nothing to do for it. */
+/** The rollout for pull requests that need its outcome, even if Fleet had nothing to do for it. */
 export function treatAsChange(evaluated: Rollout): Rollout {
   const { isChangeInherited: _isInherited, previous: _former, ...rollout } = evaluated;
   return { ...rollout, changed: rollout.changed || rollout.failure?.standingSinceMs === undefined };

@@ -3,8 +3,8 @@ import type { Version } from "../../fleet/version.ts";
 import type { ClusterSelection } from "../stage.ts";
 
 /**
- * What a rollout does to the bundles of one target, compared with the last time that the target ran well. So the lists also have
- * the changes of the commits in between, which failed or were replaced.
+ * What a rollout does to the bundles of one target, compared with the last time that the target was healthy. So the lists also
+ * have the changes of the commits in between, which failed or were replaced.
  */
 export interface RolloutChanges {
   /** Each list is sorted by name, and has only the first few. The counts are complete. */

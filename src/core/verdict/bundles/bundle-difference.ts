@@ -22,8 +22,8 @@ export function compareBundleFacts(before: ComparedFacts, after: ComparedFacts):
 }
 
 /**
- * A digest is of the set of contents. It stays if a further stage gets the bundle, or if test gets the values that dev has while
- * prod keeps those that test had. An earlier version of Signalman stored neither stages nor parts.
+ * A digest covers only the set of contents. It stays the same if a further stage gets the bundle, or if test gets the values of
+ * dev while prod keeps the old values of test. An earlier version of Signalman stored neither stages nor parts.
  */
 function hasOtherDistribution(before: ComparedFacts, after: ComparedFacts): boolean {
   const listDigests = ({ parts }: ComparedFacts) => parts?.map((it) => [it.stage, it.clusters, it.digest]);

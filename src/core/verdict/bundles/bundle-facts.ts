@@ -101,7 +101,7 @@ const noVersions = { chartVersion: "", versions: [] };
 
 type Content = ReturnType<typeof computeVersions> & Pick<BundleFacts, "byVariant"> & { readonly digest: string };
 
-/** A cache, because each verdict asks for each bundle in each stage, and few answers change during a rollout. */
+/** Each verdict needs the content of each bundle in each stage, and few of the results change during a rollout. */
 const contentCache = new WeakMap<BundleRecord, { summary: DeploymentSummary; isBlocked: boolean; content: Content }[]>();
 const contentCacheMax = 24;
 
@@ -114,7 +114,7 @@ function getContent(bundle: BundleRecord, summary: DeploymentSummary, evaluated:
   const differs = each.some(([, it]) => !isSameValue(it, each[0]?.[1]));
   const byVariant = differs ? { byVariant: Object.fromEntries(each) } : {};
   const content = { digest: computeDigest(bundle, summary, isBlocked), ...computeVersions(bundle, summary), ...byVariant };
-  // A template can give each cluster an id of its own. Such sums are too large to keep.
+  // A template can give each cluster an id of its own. Such summaries are too large to cache.
   if (summary.byId.size <= contentCacheMax)
     contentCache.set(bundle, [{ summary, isBlocked, content }, ...cached.slice(0, contentCacheMax)]);
   return content;

@@ -24,7 +24,7 @@ export function findBundleFailure(
   { scope, timer, rollout }: { readonly scope: Scope; readonly timer: WakeTimer; readonly rollout: Rollout },
 ): Rollout | undefined {
   if (alone?.failure && !isGitRepoFailure(alone.failure)) return alone;
-  // Without the label, the reason of an overdue cluster says only that the label is missing.
+  // Without the label, the reason of an overdue cluster only states that the label is missing.
   const failing = selectFailing(
     own.filter((it) => hasCommitLabel(it) || !it.verdict.isOverdue),
     { scope, timer },
@@ -42,7 +42,7 @@ export function findBundleFailure(
   };
 }
 
-/** True if Fleet cannot apply the commit at all. No bundle is known to be at fault in that case. */
+/** True if Fleet cannot apply the commit at all. No bundle is known to be the cause then. */
 export function isGitRepoFailure({ kind, isStall }: Failure): boolean {
   return kind === "job" || kind === "accepted" || isStall === true;
 }

@@ -14,12 +14,12 @@ export const slowStartMs = 120_000;
 /** The cause of a wait counts once it has lasted this long. A rollout from cluster to cluster has many shorter waits. */
 export const waitCauseMinMs = 60_000;
 
-/** A missing dependency is trouble only after this time. One commit can bring both bundles, and the agent checks every 15 s. */
+/** A missing dependency is a problem only after this time. One commit can bring both bundles, and the agent checks every 15 s. */
 export const missingDependencyMs = 30_000;
 
 /**
  * The value of `TargetBundle.problem`. `bundle` is the Bundle's assignment, and `own` are its BundleDeployments on the target.
- * Pauses, schedules, offline clusters and drift are not trouble.
+ * Pauses, schedules, offline clusters and drift are not problems.
  */
 export function findBundleProblem(
   bundle: Assignment | undefined,
@@ -44,7 +44,7 @@ function showsProblem({ verdict, deployment, assignment: { health } }: Evaluated
   return isUnready && isApplied && timer.hasPassed(health.codeMs + slowStartMs - health.unhealthyMs);
 }
 
-/** The fault of Pods that ran, and now keep crashing. */
+/** The problem of Pods that ran, and now keep crashing. */
 export function getCrashLoop({ problem }: TargetBundle): PodProblem | undefined {
   return problem?.pods?.isCrashLoop === true ? problem.pods : undefined;
 }

@@ -1,10 +1,10 @@
-// Digests and stamps are stored as text with colons. Only this file knows that format; other files work with the fields.
+// Digests and revisions are stored as text with colons. Only this file handles that format; other files use the fields.
 
 /** What the clusters of a target read of a bundle (`BundleFacts.digest`). */
 export interface BundleDigest {
   /** A hash of the files; "" if they are not known. */
   readonly files: string;
-  /** A hash of the options. While the digest is not known, a stamp has the Bundle's revision here. */
+  /** A hash of the options. While the digest is not known, a `BundleRevision` repeats its `revision` here. */
   readonly options: string;
 }
 

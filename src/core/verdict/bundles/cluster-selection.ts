@@ -22,7 +22,7 @@ function matchesFilter({ clusters, isExcept }: ClusterFilter, name: string): boo
   return clusters.includes(name) !== (isExcept === true);
 }
 
-/** True if a cluster may be among both. */
+/** True if a cluster may be in both selections. */
 export function maySelectionsOverlap(one: ClusterSelection | undefined, other: ClusterSelection | undefined): boolean {
   if (one === undefined || other === undefined) return true;
   return ["", ...one.stages].some((stage) => {
@@ -32,7 +32,7 @@ export function maySelectionsOverlap(one: ClusterSelection | undefined, other: C
   });
 }
 
-/** The places of `some` of the bundle's clusters; undefined if they are all of them, or none. */
+/** The selection for `some` of the bundle's clusters; undefined if they are all of them, or none. */
 export function toClusterSelection(
   some: readonly BundleOnCluster[],
   bundle: Pick<TargetBundle, "clusters">,
@@ -53,7 +53,7 @@ export function toClusterSelection(
   return { stages, ...buildFilter(""), ...(partly.length > 0 && { partly }) };
 }
 
-/** Clusters that have one stage and one content, and had one content before. So the first stands for all. */
+/** Clusters with the same stage, the same content and the same previous content, so that the first represents all. */
 export type EquivalentClusters = readonly [BundleOnCluster, ...BundleOnCluster[]];
 
 /** Groups clusters by their stage, and by their part in each of these states of their bundle. */
@@ -81,7 +81,7 @@ export function listTouchedClusters(
   return groupEquivalentClusters([before, facts], bundle.clusters()).filter(isTouched);
 }
 
-/** The stages from which a change has taken the bundle; undefined if there are none. */
+/** The stages from which a change has removed the bundle; undefined if there are none. */
 function findRemovedStages(
   before: BundleFacts | undefined,
   bundle: Pick<TargetBundle, "facts"> | undefined,

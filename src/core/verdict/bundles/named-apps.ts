@@ -13,7 +13,7 @@ export interface NamedApps {
   readonly moreRemoved?: number | undefined;
   /** The stage of the apps' GitRepo, if the GitRepo names a stage. */
   readonly stage?: string | undefined;
-  /** The stages or clusters that the message concerns. Absent if it is about all clusters, and none of them gives a stage. */
+  /** The stages or clusters that the message is about. Absent if it is about all clusters, and none of them gives a stage. */
   readonly on?: NamedLocation | undefined;
   /** Set if the apps are on exactly one cluster. */
   readonly cluster?: string | undefined;
@@ -52,7 +52,7 @@ export interface NamedApp extends AppName {
   readonly keepsResources?: true | undefined;
   /** Set if it differs from `NamedApps.on`. */
   readonly on?: NamedLocation | undefined;
-  /** Set in place of `version` if the stages have different versions. */
+  /** Set instead of `version` if the stages have different versions. */
   readonly byStage?: readonly StageVersion[] | undefined;
 }
 
@@ -60,14 +60,14 @@ export interface StageVersion extends Pick<NamedApp, "version" | "before" | "of"
   readonly stages: readonly string[];
 }
 
-/** Where a statement is true. */
+/** The stages and clusters that a message applies to. */
 export interface NamedLocation {
   /** From development to production. */
   readonly stages: readonly string[];
   /** The number of clusters without a stage, and their names if they are few. */
   readonly count: number;
   readonly clusters: readonly string[];
-  /** Those of `stages` in which it is true of only some of the app's clusters. */
+  /** Those of `stages` in which the message applies to only some of the app's clusters. */
   readonly partly?: readonly PartOfStage[] | undefined;
 }
 

@@ -26,14 +26,15 @@ export function hasChildBundles(bundle: BundleRecord | undefined, all: Pick<Read
   return bundle?.below?.some((it) => all.has(it)) === true;
 }
 
-/** The value of `BundleFacts.ownFiles`. A child that has only a fleet.yaml leaves no file in its parent, and shows by its name. */
+/**
+ * The value of `BundleFacts.ownFiles`. A child that has only a fleet.yaml leaves no file in its parent, and is found by its name.
+ */
 export function getParentOwnFiles(bundle: BundleRecord, all: ReadonlySet<string>): string | undefined {
   const { name, ownFiles } = bundle;
   const isParent = ownFiles === "" ? [...all].some((it) => it.startsWith(`${name}-`)) : hasChildBundles(bundle, all);
   return isParent ? ownFiles : undefined;
 }
 
-/** What has happened around a bundle that Fleet has changed. */
 interface ChangeContext {
   /** undefined if the bundle is new. */
   readonly before: BundleFacts | undefined;
@@ -43,7 +44,7 @@ interface ChangeContext {
 
 /**
  * True if the bundle of a parent folder has no change of its own, so that no text names it. Either it deploys nothing, or it has
- * changed together with a child, and has kept its own versions, options and files. Every output asks here.
+ * changed together with a child, and has kept its own versions, options and files. Every output uses this function.
  */
 export function hasOnlyChildChanges(
   { record, facts }: Pick<TargetBundle, "record" | "facts">,
@@ -59,7 +60,7 @@ export function hasOnlyChildChanges(
   return !hasOtherContent && isSameValue(before?.versions, facts.versions);
 }
 
-/** The same for a reader that no longer has the former state, but the `changes` that were made from it. */
+/** Like `hasOnlyChildChanges`, for a caller that no longer has the previous state, but has the `changes` computed from it. */
 export function hasOnlyChildChangesIn(
   changes: RolloutChanges | undefined,
   bundle: TargetBundle,
@@ -69,7 +70,7 @@ export function hasOnlyChildChangesIn(
   return !isListed("changed") && hasOnlyChildChanges(bundle, { before: isListed("added") ? undefined : bundle.facts, isChanged });
 }
 
-/** Returns a test for the bundles that were changed by the same commit as this one. */
+/** Returns a predicate for the bundles that were changed by the same commit as this one. */
 export function createSameCommitTest(
   { changedBy }: TargetBundle,
   byName: ReadonlyMap<string, TargetBundle>,

@@ -4,8 +4,8 @@ import type { BundleFacts } from "../rollout.ts";
 import { type BundlePart, type Stage, type StagedCluster, getClusterStageName } from "../stage.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
 
-// The clusters of one bundle can read different overlays and values. Its facts then have a **part** for each content in
-// each stage. So a later comparison shows which clusters a change has touched (cluster-selection.ts).
+// The clusters of one bundle can read different overlays and values. Its facts then have a **part** for each content in each
+// stage. So a later comparison shows which clusters a change has touched (cluster-selection.ts).
 
 export function findClusterPart<Item extends BundlePart>(
   parts: readonly Item[] | undefined,
@@ -53,7 +53,7 @@ export interface EvaluatedPart {
   readonly evaluated: DeploymentGroup;
 }
 
-/** Divides a bundle's BundleDeployments on one target into parts. Empty if they are all in one part. */
+/** Splits a bundle's BundleDeployments on one target into parts. Empty if they are all in one part. */
 export function splitIntoParts(
   evaluated: DeploymentGroup,
   getStage: (it: EvaluatedDeployment) => Stage,
@@ -65,7 +65,7 @@ export function splitIntoParts(
   return parts.length > 1 ? parts : [];
 }
 
-/** A template in fleet.yaml can give each of a thousand clusters other options. Only their variants tell them apart then. */
+/** A template in fleet.yaml can give each of a thousand clusters other options. They are then grouped only by variant. */
 function splitByContent(evaluated: DeploymentGroup, whole: BundlePart): readonly EvaluatedPart[] {
   const keys: readonly ((it: EvaluatedDeployment) => string)[] = [
     ({ deployment }) => `${deployment.variant} ${deployment.stagedDeploymentId}`,

@@ -26,11 +26,11 @@ interface TargetContext {
   readonly tally: ClusterTally;
   readonly findings: ScopeFindings;
   readonly rollout: Rollout;
-  /** Judges the target as if the GitRepo had only this bundle. */
+  /** Evaluates the target as if the GitRepo had only this bundle. */
   readonly evaluateAlone: (bundle: BundleRecord) => Rollout | undefined;
 }
 
-/** Sums up a target's BundleDeployments by bundle. `evaluated` has all of them, also those that `maxOffline` leaves out. */
+/** Summarizes a target's BundleDeployments by bundle. `evaluated` has all of them, including those that `maxOffline` excludes. */
 export function buildTargetBundles(evaluated: readonly EvaluatedDeployment[], context: TargetContext): TargetBundles {
   const { scope, timer, findings, rollout } = context;
   const { phase } = rollout;
@@ -44,7 +44,7 @@ export function buildTargetBundles(evaluated: readonly EvaluatedDeployment[], co
   const isWritten = isPartial || (memory.appliedMs !== Infinity && present.every(hasCommit));
   const isConfirmed =
     isWritten && findings.rolloutReasons.every(({ code }) => code === "JobFailed" || reasonCodes[code].part !== "A");
-  // The settle time alone is no reason to judge a GitRepo of one plain bundle again.
+  // The settle time alone is no reason to evaluate a GitRepo of one plain bundle again.
   const mayDiffer = present.length > 1 || present.some(mayDifferByCluster) || phase === "failed";
   const isSettled = phase === "ready" || (isConfirmed && mayDiffer && timer.hasPassed(findings.confirmedMs + timing.settleMs));
   const createdCounts = phase === "ready" ? null : countByBundle(context.tally);
@@ -119,16 +119,16 @@ function createClusterCounter(
   };
 }
 
-/** The bundles that a cluster has lost without any commit, unless Fleet's commit has since taken them off another one. */
+/** The bundles that a cluster has lost without any commit, unless Fleet's commit has since removed them from another cluster. */
 function listUntargetedBundles({ view, memory: { absences, removed, commitMs } }: Scope): ReadonlySet<string> {
   const isLast = ({ sinceMs, bundleName }: UntargetedBundle) => sinceMs >= commitMs || !removed.bundles.has(bundleName);
-  // The absences soon forget a deleted cluster, and the rollout may last longer.
+  // A deleted cluster is soon dropped from `absences`, and the rollout may last longer.
   const clusters = [...removed.clusters.values()];
   const onDeletedClusters = clusters.length > 0 && clusters.every((it) => view.getCluster(it) === null) ? removed.bundles : [];
   return new Set([...absences.untargeted.filter(isLast).map((it) => it.bundleName), ...onDeletedClusters]);
 }
 
-/** A Bundle with an error passes no label on to its clusters. */
+/** A Bundle with an error does not propagate its label to its clusters. */
 function hasBundleError({ deployment }: EvaluatedDeployment, scope: Scope): boolean {
   return getBundleAssignment(scope, deployment.bundleName)?.health.code === "BundleError";
 }
@@ -137,7 +137,7 @@ export function mayDifferByCluster({ digests, gitValues }: BundleRecord): boolea
   return digests !== undefined || gitValues === "byTarget";
 }
 
-/** True if the commit's Job wrote some Bundles before it failed. Each of these Bundles is judged alone. */
+/** True if the commit's Job wrote some Bundles before it failed. Each of these Bundles is evaluated alone. */
 export function isPartlyApplied({ applied, targetBundles }: Rollout): boolean {
   return !applied && targetBundles?.isWritten === true;
 }
@@ -147,7 +147,9 @@ export function mayBeOnTarget({ isOnTarget, isKnown }: TargetBundle): boolean {
   return isOnTarget || !isKnown;
 }
 
-/** The phase of one bundle. If every cluster runs the bundle, only the settle time is checked. Otherwise it is judged alone. */
+/**
+ * The phase of one bundle. If every cluster runs the bundle, only the settle time is checked. Otherwise it is evaluated alone.
+ */
 function evaluateBundle(
   record: BundleRecord,
   { own, isKnown, isSettled }: { own: readonly EvaluatedDeployment[]; isKnown: boolean; isSettled: boolean },
@@ -165,15 +167,14 @@ function evaluateBundle(
 }
 
 /**
- * True if every cluster has run the bundle well for the settle time. Commit labels are ignored: a failed Job has not updated
- * them.
+ * True if the bundle has been healthy on every cluster for the settle time. Ignores labels, which a failed Job has not updated.
  */
 function isStablyHealthy(own: readonly EvaluatedDeployment[], { timer, scope }: TargetContext): boolean {
   const okMs = own.reduce((ms, it) => Math.max(ms, it.verdict.okMs), -Infinity);
   return own.length > 0 && timer.hasPassed(okMs + scope.timing.settleMs);
 }
 
-/** True if Fleet's Job has failed, and every cluster has run the Bundle well as an earlier Job wrote it. */
+/** True if Fleet's Job has failed, and the Bundle that an earlier Job wrote is healthy on every cluster. */
 function isHealthyAfterJobFailure(record: BundleRecord, own: readonly EvaluatedDeployment[], context: TargetContext): boolean {
   if (context.rollout.failure?.kind !== "job") return false;
   const hasLabel = own.every((it) => it.deployment.commit === record.commit);
@@ -193,9 +194,7 @@ function isAppliedEverywhere(own: readonly EvaluatedDeployment[]): boolean {
   return own.length > 0 && own.every((it) => it.deployment.appliedDeploymentId === it.deployment.stagedDeploymentId);
 }
 
-/**
- * True if Fleet has made as many BundleDeployments as the Bundle counts. `createdCounts` has their number by the bundle's name.
- */
+/** True if Fleet has created as many BundleDeployments as the Bundle counts. `createdCounts` is by bundle name. */
 function hasAllDeployments({ name, desiredReady }: BundleRecord, createdCounts: ReadonlyMap<string, number>): boolean {
   return (createdCounts.get(name) ?? 0) === desiredReady;
 }
@@ -205,7 +204,7 @@ function isPropagated({ uid }: BundleRecord, own: readonly EvaluatedDeployment[]
   return memory.bundles.get(uid)?.health.code === null && own.every((it) => hasCommitLabel(it) && !hasOutdatedIds(it.assignment));
 }
 
-/** A cache, because each scope of a division asks. */
+/** Every scope of a `TargetPartition` needs the same counts. */
 const countsCache = new WeakMap<ClusterTally["allScopes"], ReadonlyMap<string, number>>();
 
 function countByBundle({ allScopes }: ClusterTally): ReadonlyMap<string, number> {
@@ -247,7 +246,7 @@ function toBundleOnCluster(
   };
 }
 
-/** True once Fleet has written every Bundle of the commit, and made all their BundleDeployments. */
+/** True once Fleet has written every Bundle of the commit, and created all their BundleDeployments. */
 function areAllWritten({ view, memory }: Scope): boolean {
   const commit = memory.key?.commit;
   const bundles = [...view.bundles.values()];

@@ -2,7 +2,7 @@ import type { EvaluatedDeployment } from "./evaluate-deployment.ts";
 import type { Failure } from "../rollout.ts";
 import type { Scope } from "../scope.ts";
 
-// This file says only what Fleet's deployment ids show of a change. bundle-difference.ts uses the result to decide whether a
+// This file covers only what Fleet's deployment ids show of a change. bundle-difference.ts uses the result to decide whether a
 // bundle was touched, and core/reports/changes decides what that means for a commit and its pull requests.
 
 /** Whose change a target's clusters get with a rollout: the commit's own, an earlier commit's, or none. */
@@ -10,7 +10,7 @@ export type ChangeOrigin = "own" | "inherited" | "none";
 
 /**
  * Decides whose change these BundleDeployments get. An earlier commit's change that has not run yet arrives with this rollout,
- * and so is inherited. The exception is a change that has had its outcome: it failed, or `maxOffline` left its cluster out.
+ * and so is inherited. The exception is a change that has had its outcome: it failed, or `maxOffline` excluded its cluster.
  */
 export function getChangeOrigin(evaluated: readonly EvaluatedDeployment[], scope: Scope): ChangeOrigin {
   const { memory } = scope;
@@ -23,7 +23,7 @@ export function getChangeOrigin(evaluated: readonly EvaluatedDeployment[], scope
 
 /**
  * True if the cluster gets a change of the bundle with this rollout. An earlier commit's change does not count if `maxOffline`
- * has left the cluster out of that commit's outcome.
+ * has excluded the cluster from that commit's outcome.
  */
 export function receivesChange(
   { changedBy, verdict, deployment }: EvaluatedDeployment,

@@ -10,7 +10,7 @@ const timing = { settleMs: 0, errorGraceMs: 60_000, notReadyDeadlineMs: 600_000 
 const scope = { timing, modified: "failure", memory: newMemory() } as Scope;
 const silent = { lastSeenMs: 500 };
 
-/** Each problem began at 1 s, and is judged at 1,000 s. */
+/** Each problem began at 1 s, and is evaluated at 1,000 s. */
 test.each<[Partial<ObjectHealth>, Partial<ClusterRecord>, Partial<Verdict>]>([
   [{ code: null, okMs: 5 }, silent, { status: "ready", okMs: 5 }],
   [{ code: "Paused" }, {}, { status: "paused", isDeadlineExempt: true }],

@@ -47,8 +47,8 @@ const paused: Verdict = { ...waiting, status: "paused" };
 const tolerated: Verdict = { ...waiting, isTolerated: true };
 
 /**
- * Judges one BundleDeployment in one scope. The agent's work has a deadline for each cluster. The work of Fleet's controllers
- * (`OutOfSync` and the like) is judged for the whole rollout, in find-failure.ts.
+ * Evaluates one BundleDeployment in one scope. The agent's work has a deadline for each cluster. The work of Fleet's controllers
+ * (`OutOfSync` and the like) is evaluated for the whole rollout, in find-failure.ts.
  */
 export function computeVerdict(input: VerdictInput, timer: WakeTimer): Verdict {
   const { health, scope } = input;
@@ -64,11 +64,11 @@ export function computeVerdict(input: VerdictInput, timer: WakeTimer): Verdict {
   return evaluateAgentProblem(input, { isError: deadline === "grace" || hasApplyOrResourceError(health) }, timer);
 }
 
-/** Judges a problem that is the agent's to solve, or that the agent reports. */
+/** Evaluates a problem that the agent has to solve, or that the agent reports. */
 function evaluateAgentProblem(input: VerdictInput, { isError }: { isError: boolean }, timer: WakeTimer): Verdict {
   const { health, cluster, scope, startingMs = Infinity } = input;
   const { code } = health;
-  // Without an error the status says only "not done". If the agent has gone offline, the resources may be ready by now.
+  // Without an error the status only means "not done". If the agent has gone offline, the resources may be ready by now.
   const isUnproven = !isError && mayHaveGoneOffline(input);
   if (isOffline(input, { isUnproven }, timer))
     return { ...waiting, status: "offline", showsError: !isUnproven && !health.isReduced };
@@ -95,9 +95,9 @@ function hasApplyOrResourceError({ code, errorMs, isResourceError }: ObjectHealt
 }
 
 /**
- * True if the agent has not checked in since the problem began, so that the problem may be over. In a crash loop the agent reports
- * each round, which shows that it is online. And an outage of an app that ran stands until the agent takes it back, unless the
- * cluster is one of those that are switched off.
+ * True if the agent has not checked in since the problem began, so that the problem may be over. In a crash loop the agent
+ * reports each round, which shows that it is online. An outage of an app that ran counts until the agent reports a recovery,
+ * unless `maxOffline` allows the cluster to be switched off.
  */
 function mayHaveGoneOffline({ health, cluster, scope }: VerdictInput): boolean {
   const { code, hasRelapsed, brokenMs, isEstablished, outage } = health;
@@ -107,8 +107,8 @@ function mayHaveGoneOffline({ health, cluster, scope }: VerdictInput): boolean {
 }
 
 /**
- * Judges a bundle whose `dependsOn` matches no bundle. A dependency that exists may take any time. A missing dependency has a
- * deadline, because it is more likely misspelt than late.
+ * Evaluates a bundle whose `dependsOn` matches no bundle. A dependency that exists may take any time. A missing dependency has a
+ * deadline, because it is more likely a typo than late.
  */
 function evaluateMissingDependency(input: VerdictInput, timer: WakeTimer): Verdict {
   const { health, scope, bundleName } = input;
@@ -130,7 +130,8 @@ export function getGraceEndMs(
   { timing, memory }: Pick<Scope, "timing" | "memory">,
 ): number {
   const endMs = sinceMs + Math.max(timing.errorGraceMs, limits.errorGraceMinMs);
-  // If the branch has moved on, the Job may have cloned a newer commit that caused the error. The next poll shows whether it did.
+  // If the branch has a newer commit, the Job may have cloned it, and it may have caused the error. The next poll shows whether
+  // it did.
   const isCommitUncertain =
     memory.confirmedMs === Infinity && memory.branchHead !== null && memory.branchHead.sha !== memory.key?.commit;
   return timing.isErrorGraceChosen === true || isCommitUncertain ? endMs : Math.min(endMs, permanentMs + limits.errorGraceMinMs);
@@ -152,10 +153,10 @@ function getWorkDeadlineMs(health: ObjectHealth, cluster: ClusterRecord | null, 
 }
 
 /**
- * True if no answer of the agent is expected. A deleted Cluster counts as offline until its BundleDeployments have gone too.
- *
- * Under `maxOffline`, the word decides what a success leaves out. Elsewhere it only names a wait. So there a cluster that is joining
- * is not called offline, and a silent one is (fleet/checkins.ts).
+ * True if no response from the agent is expected. A deleted Cluster counts as offline until its BundleDeployments are deleted
+ * too.
+ * With `maxOffline`, the result decides which clusters a success excludes. Otherwise it only describes a wait: a joining cluster
+ * is then not shown as offline, and a cluster with missed check-ins is (fleet/checkins.ts).
  */
 function isOffline({ cluster, scope }: VerdictInput, { isUnproven }: { isUnproven: boolean }, timer: WakeTimer): boolean {
   if (cluster === null || cluster.deleting === true) return true;

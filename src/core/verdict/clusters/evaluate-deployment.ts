@@ -11,11 +11,13 @@ import { explainWait } from "../reasons/explain-wait.ts";
 import { noCauseCommit } from "../empty-values.ts";
 import { getStartingSinceMs } from "./new-cluster.ts";
 
-/** What the rollout's commit did to one bundle on one cluster, by the standards of one scope. */
+/** The result of the rollout's commit for one bundle on one cluster, under the settings of one scope. */
 export interface ClusterEvaluation {
-  /** The cluster's name for people. */
+  /** The cluster's display name. */
   readonly cluster: string;
-  /** Unique among the scope's clusters. "" if no cluster of the scope can be named; the value is then left out of the counts. */
+  /**
+   * Unique among the scope's clusters. "" if no cluster of the scope can be named; the value is then excluded from the counts.
+   */
   readonly clusterId: string;
   /** See `Assignment.labelledMs`. */
   readonly labelledMs: number;
@@ -45,7 +47,7 @@ export interface EvaluatedDeployment extends ClusterEvaluation, Blame {
   readonly changedBy: string;
 }
 
-/** A BundleDeployment that Fleet has not made yet, or whose Cluster was not seen yet. */
+/** A BundleDeployment that Fleet has not created yet, or whose Cluster was not seen yet. */
 export function evaluateAbsent(about: Pick<Reason, "bundle" | "cluster" | "sinceMs">, waitsFor: ClusterWait): ClusterEvaluation {
   const reason: Reason = {
     code: "ClusterMissing",
@@ -57,7 +59,7 @@ export function evaluateAbsent(about: Pick<Reason, "bundle" | "cluster" | "since
   return { cluster: about.cluster, clusterId: "", labelledMs: Infinity, verdict: updatingVerdict, reason, waitsFor };
 }
 
-/** Judges one BundleDeployment alone. `waitsFor` depends on the other BundleDeployments, so `addWaits` adds it later. */
+/** Evaluates one BundleDeployment alone. `waitsFor` depends on the other BundleDeployments, so `addWaits` sets it later. */
 export function evaluateDeployment(
   { deployment, assignment, scope }: Pick<EvaluatedDeployment, "deployment" | "assignment"> & { scope: Scope },
   timer: WakeTimer,
@@ -76,7 +78,7 @@ export function evaluateDeployment(
   const verdict = computeVerdict({ health, cluster: record, scope, bundleName: bundle, startingMs }, timer);
   const changedBy = findResponsibleCommit(scope, assignment, bundle);
   const sinceMs = health.errorMs === Infinity ? Math.max(health.brokenMs, reconnectedMs) : health.errorMs;
-  // A new `dependsOn` changes no id, so only the Bundle knows which commit brought it.
+  // A new `dependsOn` changes no id, so only the Bundle's assignment shows which commit introduced it.
   const cause = changedBy || (isMissingDependency(health) ? (getBundleAssignment(scope, bundle)?.givenBy ?? "") : "");
   const blame =
     startingMs !== Infinity && verdict.status === "failed"
@@ -109,13 +111,11 @@ export function evaluateDeployment(
 /**
  * The commit that is responsible for a BundleDeployment's state. This is `Assignment.changedBy`, except in two cases where the
  * Bundle shows more.
- *
  * A held-back change does not show in the cluster's ids, and neither does a new `dependsOn`. Both came with the last change of
  * the Bundle.
- *
- * If the former Job may have cloned this commit, `carryOverAssignment` has passed that Job's changes to this commit, with the
- * errors that they caused. A Bundle that changes in this rollout shows that the former Job had other content. An error from
- * before the commit is then not the commit's fault.
+ * If the previous Job may have cloned this commit, `carryOverAssignment` has attributed that Job's changes to this commit, with
+ * the errors that they caused. A Bundle that changes in this rollout shows that the previous Job had other content. An error from
+ * before the commit is then not blamed on the commit.
  */
 function findResponsibleCommit(scope: Scope, assignment: Assignment, bundleName: string): string {
   const { memory } = scope;
@@ -128,7 +128,7 @@ function findResponsibleCommit(scope: Scope, assignment: Assignment, bundleName:
   return bundle === undefined || bundle.staged === "no" ? changedBy : "";
 }
 
-/** True if Fleet holds back the change from the cluster, or may do so. */
+/** True if Fleet delays the change for this cluster, or may do so. */
 export function hasOutdatedIds({ health }: Assignment): boolean {
   return health.code === "ContentNotCurrent" || health.code === "BundlePartitions";
 }

@@ -3,8 +3,8 @@ import type { ClusterCounts } from "../rollout.ts";
 import type { Scope } from "../scope.ts";
 
 /**
- * The BundleDeployments that an outcome has to wait for, under the scope's `maxOffline`. Offline clusters are left out all
- * together or not at all, so that the words "offline: c10" account for every cluster that is missing from a success.
+ * The BundleDeployments that an outcome has to wait for, under the scope's `maxOffline`. Either all offline clusters are excluded
+ * or none, so that the text "offline: c10" accounts for every cluster that is missing from a success.
  */
 export function excludeOffline(
   evaluated: readonly EvaluatedDeployment[],

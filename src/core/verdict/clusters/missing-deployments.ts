@@ -12,7 +12,7 @@ interface IncompleteBundle {
   readonly missing: number;
   /** The known clusters without a BundleDeployment, whether or not the bundle targets them. */
   readonly clustersWithout: readonly MissingLocation[];
-  /** The clusters of `clustersWithout` that the Bundle names as waiting behind `partition` (`HeldBackClusters`). */
+  /** The clusters of `clustersWithout` that the Bundle lists as waiting behind `partition` (`HeldBackClusters`). */
   readonly heldBack: readonly MissingLocation[];
   readonly partition: string | undefined;
 }
@@ -22,8 +22,9 @@ interface MissingLocation extends DeploymentLocation {
 }
 
 /**
- * The BundleDeployments that the Bundles count and Fleet has not made yet. Finding them is costly, and the first rollout to a
- * large fleet lacks some in every pass. So the search runs only if Fleet has stopped, or if a target waits for nothing else.
+ * The BundleDeployments that the Bundles count and Fleet has not created yet. Finding them is costly, and in the first rollout to
+ * a large fleet some are missing at every evaluation. So the search runs only if Fleet has stopped, or if a target waits for
+ * nothing else.
  */
 export class MissingDeployments {
   readonly #targetPartition: Omit<TargetPartition, "targets">;
@@ -38,8 +39,8 @@ export class MissingDeployments {
   }
 
   /**
-   * One `ClusterEvaluation` for each cluster of the target that a Bundle names as missing, or a single one without a cluster if
-   * no Bundle names any. Empty if no BundleDeployment is missing.
+   * One `ClusterEvaluation` for each cluster of the target that a Bundle lists as missing, or a single one without a cluster if
+   * no Bundle lists any. Empty if no BundleDeployment is missing.
    */
   evaluate(target: string): readonly ClusterEvaluation[] {
     const { view, memory, matchTarget } = this.#targetPartition;
@@ -61,9 +62,8 @@ export class MissingDeployments {
    * True if BundleDeployments are missing, and none of them can be on a cluster of `target`. Behind a failed partition they stay
    * missing, and the stages before that partition must not wait for them. `isRunning`: the target's existing BundleDeployments
    * all run the commit.
-   *
    * A Bundle gives only the number of its clusters. So each cluster of the target must have every incomplete bundle, and enough
-   * known clusters outside the target must lack that bundle.
+   * known clusters outside the target must be without that bundle.
    */
   areElsewhere(target: string, { isRunning }: { isRunning: boolean }): boolean {
     const { memory, matchTarget } = this.#targetPartition;

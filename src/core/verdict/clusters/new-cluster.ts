@@ -3,12 +3,12 @@ import type { Assignment } from "../tracking/assignment.ts";
 
 /** A cluster is often registered before its workers, its storage and its operators are ready. Its apps get this long to start. */
 export const newClusterGraceMs = 1_800_000;
-/** Rancher registers a cluster before it makes the machines. So the agent's first work can come this much later. */
+/** Rancher registers a cluster before it creates the machines. So the agent's first work can come this much later. */
 const newForMs = 3_600_000;
 
 /**
- * Since when a bundle has been trying to start on a cluster that joined after its GitRepo was made; Infinity if it has run there,
- * or if the cluster was not new then. No change is to blame for such trouble.
+ * Since when a bundle has been trying to start on a cluster that joined after its GitRepo was created; Infinity if it has run
+ * there, or if the cluster was not new then. No change is blamed for such a problem.
  */
 export function getStartingSinceMs(
   { hasRun, hasEverRun, health, earlier }: Assignment,

@@ -21,17 +21,17 @@ import type { EvaluationCache } from "./evaluation-cache.ts";
 /** The summary of a scope's clusters. */
 export interface ClusterTally {
   readonly counts: ClusterCounts;
-  /** Every cluster of `counts`. The list is made on request, because no message needs it. */
+  /** Every cluster of `counts`. The list is built lazily, because no message needs it. */
   readonly listClusters: () => readonly ClusterVerdict[];
   /** The BundleDeployments that an outcome waits for. */
   readonly evaluated: readonly EvaluatedDeployment[];
-  /** Stands for all BundleDeployments that the scope may still get; undefined if it has them all. */
+  /** Represents all BundleDeployments that the scope may still get; undefined if it has them all. */
   readonly missing: ClusterEvaluation | undefined;
   /** The BundleDeployments that count as failed, sorted by cluster and bundle; empty until one has outlasted its grace. */
   readonly failing: readonly EvaluatedDeployment[];
-  /** The BundleDeployments that break rule C (ready-rule.ts) or are missing; at most `limits.reasonsMax` for each code. */
+  /** The BundleDeployments that violate rule C (ready-rule.ts) or are missing; at most `limits.reasonsMax` for each code. */
   readonly waiting: readonly ClusterEvaluation[];
-  /** Like `waiting`, but for standing problems, which began before the commit. No BundleDeployment is in both lists. */
+  /** Like `waiting`, but for problems that began before the commit. No BundleDeployment is in both lists. */
   readonly preexisting: readonly ClusterEvaluation[];
   /** Since when the scope has all of its BundleDeployments, and rule C holds for them; Infinity if not. */
   readonly okMs: number;
@@ -40,7 +40,6 @@ export interface ClusterTally {
   readonly allScopes: readonly (readonly EvaluatedDeployment[])[];
 }
 
-/** A scope that is being tallied, with its deadlines. */
 interface TimedScope {
   readonly scope: Scope;
   readonly timer: WakeTimer;
@@ -86,7 +85,7 @@ export function summarizeClusters(
   });
 }
 
-/** Judges each BundleDeployment in its scope. `movedMs`: when a cluster last came from another target, or went to one. */
+/** Evaluates each BundleDeployment in its scope. `movedMs`: when a cluster last came from another target, or went to one. */
 function evaluateByScope(
   scopes: readonly TimedScope[],
   { view, memory, matchTarget }: Omit<TargetPartition, "targets">,
@@ -150,7 +149,7 @@ export function selectFailing(
   const longMs = Math.min(notStartingMs, scope.timing.notReadyDeadlineMs / 2);
   const hasSameFailure = (it: EvaluatedDeployment) =>
     isUnready(it) && unready.has(it.deployment.bundleName) && timer.hasPassed(it.assignment.health.brokenMs + longMs);
-  // A standing failure does not shorten the grace of the commit's own changes.
+  // A pre-existing failure does not shorten the grace of the commit's own changes.
   const isPreexisting = (it: EvaluatedDeployment) =>
     it.preexistingSinceMs !== Infinity && it.changedBy !== scope.memory.key?.commit;
   const isOnlyPreexisting = failed.every(isPreexisting);

@@ -5,21 +5,21 @@ import type { RolloutMemory } from "../tracking/memory.ts";
 import type { Failure } from "../rollout.ts";
 import { noCauseCommit } from "../empty-values.ts";
 
-// Trouble belongs to the commit that had last changed the object when the trouble began.
+// A problem is blamed on the commit that had last changed the object when the problem began.
 
 /** Which commit is blamed for the problem of one Bundle or BundleDeployment. */
 export interface Blame {
   /** When the problem began, if that was before the commit reached the object; otherwise Infinity. */
   readonly preexistingSinceMs: number;
-  /** With `standingSinceMs`: see `PreexistingFailure.causeCommit`. It may be `noCauseCommit`. */
+  /** Only for a pre-existing problem: see `PreexistingFailure.causeCommit`. It may be `noCauseCommit`. */
   readonly causeCommit: string;
 }
 
 const currentCommitBlame: Blame = { preexistingSinceMs: Infinity, causeCommit: noCauseCommit };
 
 /**
- * Decides whether an object's problem is blamed on the rollout's commit, or is standing. `sinceMs`: when the problem began to
- * count for the present work; Infinity if there is no problem.
+ * Decides whether an object's problem is blamed on the rollout's commit, or is pre-existing. `sinceMs`: when the problem began to
+ * count for the current work; Infinity if there is no problem.
  */
 export function assignBlame(
   assignment: Assignment,
@@ -47,7 +47,9 @@ export function findEarlierCauseCommit(assignment: Assignment, current: string |
   return showsSymptom(assignment) && assignment.givenBy !== current ? assignment.givenBy : "";
 }
 
-/** Sums up standing problems. The oldest gives the time. The newest gives the cause, because older ones have been reported. */
+/**
+ * Combines pre-existing problems. The oldest gives the time. The newest gives the cause, because older ones have been reported.
+ */
 export function summarizePreexisting(
   failing: readonly (Blame & { readonly changedBy: string })[],
   memory: RolloutMemory,

@@ -1,9 +1,8 @@
-// The fields of a failure are flat, because stored messages have that format. A field that a state lacks has the type `never` in
-// that state. So the field can be read from any failure, but set only where it has a meaning.
+// The fields of a failure are flat, because stored messages have that format. A field that a state does not have has the type
+// `never` in that state. So the field can be read from any failure, but set only where it has a meaning.
 
 /**
- * Which commit is blamed for a failure. A verdict gives `CausedFailure` or `PreexistingFailure`. Only `adopted` (blame.ts) makes
- * an `AdoptedFailure`.
+ * Which commit is blamed for a failure. A verdict gives one of the first two. Only `adoptFailure` (blame.ts) creates the third.
  */
 export type FailureOrigin = CausedFailure | PreexistingFailure | AdoptedFailure;
 
@@ -16,15 +15,15 @@ export interface CausedFailure {
   readonly holdsChangeBack?: never;
 }
 
-/** The rollout's commit is not blamed. The trouble is older and the commit did not fix it, or else the commit changed nothing. */
+/** The rollout's commit is not blamed. The problem is older and the commit did not fix it, or else the commit changed nothing. */
 export interface PreexistingFailure {
-  /** When the oldest trouble began. Only this state has the field, so code tests it to recognize a standing failure. */
+  /** When the oldest problem began. Only this state has the field, so code tests it to recognize a pre-existing failure. */
   readonly standingSinceMs: number;
-  /** The commit that had last changed the failing object when the trouble began. Absent if that is not known, and never "". */
+  /** The commit that had last changed the failing object when the problem began. Absent if that is not known, and never "". */
   readonly causeCommit?: string;
   /** Set if `standingSinceMs` is not before the arrival of this commit. */
   readonly beganLater?: true;
-  /** Set if the commit's own change does not run well: it is in a failing bundle, or still on its way. */
+  /** Set if the commit's own change is not healthy: it is in a failing bundle, or is still being deployed. */
   readonly hasOpenChange?: true;
   /** Set if Fleet keeps the commit's own change from some clusters because of this failure. */
   readonly holdsChangeBack?: true;
@@ -32,15 +31,15 @@ export interface PreexistingFailure {
 
 declare const isAdopted: unique symbol;
 
-/** A failure that is reported as a commit's own, whatever the verdict said. The remaining fields still describe that verdict. */
+/** A failure that is reported as a commit's own, regardless of the verdict. The remaining fields still describe that verdict. */
 export interface AdoptedFailure extends Partial<Omit<PreexistingFailure, "standingSinceMs">> {
   readonly standingSinceMs?: never;
-  /** This exists only in the type, so that no literal can claim the state. */
+  /** This exists only in the type, so that an object literal cannot have this state. */
   readonly [isAdopted]: true;
 }
 
 /**
- * What is wrong. A verdict gives `OtherFailure` or `OnlyModified`. Only a stream knows what ran before, and so finds `Drifted`.
+ * Whether the failure is only drift. A verdict gives one of the first two. `Drifted` needs a stream's record of what ran before.
  */
 export type DriftState = OtherFailure | OnlyModified | Drifted;
 

@@ -19,8 +19,8 @@ import { getSourceTerms } from "../../fleet/helm-op.ts";
 
 /**
  * Finds a problem that Fleet will not fix by itself, or has not fixed within its grace (fleet-facts §2.3); null if there is none.
- * The order is: the Job, a refusal, a bundle, clusters, and last any work that is overdue without an error.
- * A failure that the commit caused goes before a standing one.
+ * The order is: the Job, a rejected GitRepo, a bundle, clusters, and last any work that is overdue without an error. A failure
+ * that the commit caused takes precedence over a pre-existing one.
  */
 export function findFailure(
   scope: Scope,
@@ -30,7 +30,7 @@ export function findFailure(
   const { tally, findings } = found;
   const jobFailure = findJobFailure(scope, findings, timer);
   const overdueReason = findOverdueReason(scope, found, timer);
-  // All are computed, so that the alarm knows when another failure may become due.
+  // All are computed, so that the timer records when another failure may become due.
   const failures = [
     findRejection(scope, findings, timer),
     ...listBundleFailures(scope, timer),

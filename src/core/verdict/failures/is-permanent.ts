@@ -1,4 +1,4 @@
-/** Errors of the commit's own files, in the words of Helm, Go's templates and the API server. */
+/** The messages of Helm, Go's templates and the API server for errors in the commit's own files. */
 const permanentErrors = [
   /YAML parse error|MalformedYAMLError|error converting YAML to JSON|\byaml: line \d+/,
   /" is invalid: |field is immutable|unknown field|field not declared in schema|failed to create typed patch object/,

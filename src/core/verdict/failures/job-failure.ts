@@ -7,7 +7,7 @@ import { isCloneError } from "../../fleet/errors/job-error.ts";
 
 /**
  * True if Fleet cannot read the repository, and the bundles have the commit from an earlier attempt. After a mistyped `revision`
- * or `branch`, Fleet names the failing Job after the commit that runs (fleet-facts §1.5). That commit is not at fault.
+ * or `branch`, Fleet names the failing Job after the commit that runs (fleet-facts §1.5). That commit is not the cause.
  */
 export function isRepoUnreadable({ view: { gitRepo, bundles }, memory }: GitRepoToEvaluate): boolean {
   if (gitRepo.gitPolling?.status !== "False" && !isCloneError(memory.job.message)) return false;
@@ -16,7 +16,7 @@ export function isRepoUnreadable({ view: { gitRepo, bundles }, memory }: GitRepo
 
 /**
  * True if some Bundles have the commit although its Job has failed. Fleet 0.17 writes the readable ones first (fleet-facts §1.1),
- * and before a forced sync an earlier Job has written them all. The failure is no verdict on these Bundles.
+ * and before a forced sync an earlier Job has written them all. The failure does not apply to these Bundles.
  */
 export function isWrittenDespiteFailure({ view, memory }: GitRepoToEvaluate): boolean {
   const { job, key, previous } = memory;

@@ -10,8 +10,8 @@ import type { ClusterTally } from "../clusters/summarize-clusters.ts";
 
 /**
  * Decides when a failure from before the commit is the rollout's outcome: once the commit's own changes have run for `settle`, so
- * that one report says what they did. A change that Fleet holds back because of this failure is not waited for: it cannot run
- * before a fix. `isConfirming`: the commit's changes run, and only the settle time or a poll is missing.
+ * that one report covers their result too. A change that this failure blocks is not waited for, because it cannot run before a
+ * fix. `isConfirming`: the commit's changes run, and only the settle time or a poll is missing.
  */
 export function deferPreexistingFailure(
   { scope, tally, findings }: { scope: Scope; tally: ClusterTally; findings: ScopeFindings },
@@ -20,7 +20,7 @@ export function deferPreexistingFailure(
 ): { readonly failure: Failure | null; readonly isConfirming: boolean } {
   const { memory, timing } = scope;
   const broken = listBundlesWithError(findings);
-  // A Bundle with an error passes no label on to its clusters.
+  // A Bundle with an error does not propagate its label to its clusters.
   const own = tally.evaluated.filter((it) =>
     hasCommitLabel(it) ? it.changedBy === memory.key?.commit : !broken.has(it.deployment.bundleName),
   );
@@ -59,9 +59,9 @@ function isHeldBackBy({ waitsFor, deployment }: EvaluatedDeployment, failedBundl
 }
 
 /**
- * Decides whether trouble that began after the commit arrived is blamed on the commit. A commit that changed nothing is not
+ * Decides whether a problem that began after the commit arrived is blamed on the commit. A commit that changed nothing is not
  * blamed. A commit that changed anything is blamed, because one bundle can break another, and so is a commit that brings an
- * earlier change which has not run yet. Drift stays `CausedFailure`, because messages have separate texts for it.
+ * earlier change which has not run yet. Drift stays a `CausedFailure`, because messages have separate texts for it.
  */
 export function blameLaterFailure(
   { failing, evaluated, change }: Pick<ClusterTally, "failing" | "evaluated" | "change">,

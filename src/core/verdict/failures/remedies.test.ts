@@ -16,7 +16,7 @@ function yamlFor(...entries: readonly Record<string, unknown>[]): string {
   return buildRemedies(judged as unknown as EvaluatedDeployment[])[0]?.yaml ?? "";
 }
 
-test("it has the paths of all clusters, each once, and no value", () => {
+test("a remedy has the paths of all clusters, each once, and no value", () => {
   const hook = { apiVersion: "admissionregistration.k8s.io/v1", kind: "MutatingWebhookConfiguration", name: "on" };
   const yaml = yamlFor(
     { ...secret, patch: { data: { password: "hunter2" } } },
@@ -35,7 +35,7 @@ test("it has the paths of all clusters, each once, and no value", () => {
   });
 });
 
-test("any key stays one path", () => {
+test("a key with special characters stays one path", () => {
   fc.assert(
     fc.property(fc.oneof(fc.string(), fc.string({ unit: "binary" })), (key) => {
       fc.pre(!/[~/]/.test(key));
@@ -46,7 +46,7 @@ test("any key stays one path", () => {
   );
 });
 
-test("a long one ends after a whole path, and says so", () => {
+test("a long remedy is truncated after a whole path, with a note", () => {
   const yaml = yamlFor(...Array.from({ length: 500 }, (_, index) => ({ ...secret, name: `db${index}`, patch: { type: 1 } })));
   expect(yaml).toMatch(/^.{1500,1700}- \/type\n# More fields differ\.$/s);
 });

@@ -5,10 +5,10 @@ import { isPollingOffOrSlow } from "./is-confirmed.ts";
 import type { RolloutMemory } from "../tracking/memory.ts";
 import type { BundleRecord } from "../../fleet/record.ts";
 
-/** How long to wait for Fleet to follow, after the git host showed that the branch has moved on from the deployed commit. */
+/** How long to wait for Fleet to pick up a newer commit, after the git host reported it as the branch's head. */
 const branchHeadMovedMs = 60_000;
 
-/** The broken clauses of rule A; empty if the commit's bundles are in the API. */
+/** The violated clauses of rule A; empty if the commit's bundles are in the API. */
 export function checkCommitApplied(memory: RolloutMemory, view: GitRepoView, now: number): readonly Violation[] {
   const { job, key } = memory;
   return listViolations(memory.rule.applied, {

@@ -2,7 +2,8 @@ import type { ReasonCode } from "../reasons/reason-codes.ts";
 
 /**
  * A part of the rule that decides when a commit is deployed: its clauses in order, by their names in fleet-facts §1.3. A clause
- * returns null if it holds, and else why not. They have names so that a test can omit one and show why it is needed.
+ * returns null if it holds, and otherwise the violation. Clauses have names so that a test can omit one and show why it is
+ * needed.
  */
 export type Clauses<Subject> = Readonly<Record<string, (subject: Subject) => Violation | null>>;
 

@@ -22,8 +22,7 @@ export interface AppliedSubject {
  * `Ready` and `gitJobStatus` prove nothing while it runs (fleet-facts §1.2, W1). A later poll and the bundles' labels can replace
  * a missed Job (a restart, a gap in the watch). They never replace a Job that was seen to fail: on Fleet 0.13 a deleted failed
  * Job leaves no trace.
- *
- * The GitRepo's status counts only where the attempt's own Job has not answered. Fleet can overwrite a field with its former
+ * The GitRepo's status counts only where the attempt's own Job gives no result. Fleet can overwrite a field with its previous
  * value, and `gitJobStatus` stays `Failed` for five seconds after a forced sync has deleted the failed Job (fleet-facts §1.5).
  */
 export const appliedClauses: Clauses<AppliedSubject> = {

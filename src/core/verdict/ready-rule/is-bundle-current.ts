@@ -26,6 +26,6 @@ export const bundleClauses: Clauses<BundleSubject> = {
 
 /**
  * Matches Fleet's summary of clusters, such as `NotReady(2) [Cluster …]`. After an error is over, the condition keeps the reason
- * `Error` beside such a message until all clusters are ready.
+ * `Error` with such a message until all clusters are ready.
  */
 const clusterSummary = /^\w+\(\d+\)/;

@@ -9,7 +9,7 @@ export interface ConfirmedSubject {
   readonly commit: string;
   /** Since when it is known that the branch's head was still the commit after rule A first held; Infinity if it is not known. */
   readonly confirmedMs: number;
-  /** The host said after rule A first held that another commit is the branch's head, and Fleet may be about to follow. */
+  /** After rule A first held, the host reported another commit as the branch's head, and Fleet may be about to pick it up. */
   readonly isHeadMoved: boolean;
 }
 
@@ -36,7 +36,7 @@ export function isPollingOffOrSlow({ pollingDisabled, pollingIntervalMs }: GitRe
   return pollingDisabled || pollingIntervalMs > confirmingPollMaxMs;
 }
 
-/** Fleet treats 40 or 64 hex digits as a commit without asking the remote (fleet-facts §1.4). */
+/** Fleet treats 40 or 64 hex digits as a commit without querying the remote (fleet-facts §1.4). */
 export function isSha(revision: string): boolean {
   return /^(?:[0-9a-f]{40}|[0-9a-f]{64})$/.test(revision);
 }

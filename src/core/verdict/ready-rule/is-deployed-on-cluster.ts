@@ -11,7 +11,7 @@ export interface ClusterSubject {
 /**
  * Rule C: one bundle runs on one cluster with the commit's content and options (fleet-facts §1.3). `status.display.state` and
  * `GetDeploymentState` do not help: they are one update behind, or Ready while all three ids are old (§1.2, W4). The order
- * matters, because the first broken clause is reported.
+ * matters, because the first violated clause is reported.
  */
 export const clusterClauses: Clauses<ClusterSubject> = {
   notDeleting: ({ deployment }) => (deployment.deleting ? newViolation("BundleDeleting") : null),
@@ -80,7 +80,7 @@ function explainNotApplied({ deployed }: BundleDeploymentRecord): Violation {
   return newViolation(isDependency ? "DependencyWait" : "ErrApplied", deployed.message);
 }
 
-/** Says what is wrong with a resource. The `Ready` condition has the same information, but is harder to read. */
+/** Describes what is wrong with a resource. The `Ready` condition has the same information, but is harder to read. */
 function getResourceMessage({ resourceMessage, ready }: BundleDeploymentRecord): string {
   return resourceMessage || (ready?.status === "False" ? ready.message : "");
 }

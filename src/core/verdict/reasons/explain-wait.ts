@@ -13,12 +13,12 @@ interface WaitingDeployment {
   readonly lastSeenMs: number;
 }
 
-/** Adds to a cluster's reason what Fleet's own message leaves out: a Pod that blocks the fix, or an agent that is silent. */
+/** Adds to a cluster's reason what Fleet's own message omits: a Pod that blocks the fix, or an agent that has not checked in. */
 export function explainWait(reason: Reason, waiting: WaitingDeployment, timer: WakeTimer): Reason {
   const statefulSet = findBlockedStatefulSet(reason, waiting);
   if (statefulSet !== undefined)
     return { ...reason, code: "NotReady", message: `${statefulSet}: a broken Pod may be blocking the update; delete the Pod` };
-  // A wait that no person chose is excused only while the agent has not checked in (compute-verdict.ts).
+  // A wait that no user configured has no deadline only while the agent has not checked in (compute-verdict.ts).
   const { isDeadlineExempt, isTolerated = false } = waiting.verdict;
   const awaitsCheckin =
     isDeadlineExempt && !isTolerated && reasonCodes[waiting.assignment.health.code ?? reason.code].work !== "settings";

@@ -12,11 +12,11 @@ import { checkCommitApplied, checkCommitConfirmed } from "../ready-rule/check-ap
 export interface ScopeFindings {
   /** Ordered by importance, at most `limits.reasonsMax`; empty if the whole rule holds. */
   readonly reasons: readonly Reason[];
-  /** The broken clauses of rules A and B (ready-rule.ts), in this order. */
+  /** The violated clauses of rules A and B (ready-rule.ts), in this order. */
   readonly rolloutReasons: readonly Reason[];
   /** Since when the whole rule holds; Infinity if it does not. */
   readonly settlingSinceMs: number;
-  /** Since when the commit is applied and confirmed. Valid only if `rolloutReasons` has no reason against that. */
+  /** Since when the commit is applied and confirmed. Valid only if no reason in `rolloutReasons` contradicts that. */
   readonly confirmedMs: number;
   /** Since when rule B holds for the bundles that the commit changed. */
   readonly ownBundlesOkMs: number;

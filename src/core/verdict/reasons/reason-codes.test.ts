@@ -18,6 +18,6 @@ test("only these reasons let a commit look deployed, and a poll or the settle ti
 test.each<[ReasonCode, string]>([
   ["BundleCommit", "the bundle is still on a different commit (bundle web): why"],
   ["OutOfSync", "the rolloutStrategy is holding back the change (bundle web): why"],
-])("after its deadline, %s says: %s", (code, expected) => {
+])("the text of %s after its deadline: %s", (code, expected) => {
   expect(formatOverdueSentence({ code, bundle: "web", cluster: "", message: "why", sinceMs: 0 })).toBe(expected);
 });

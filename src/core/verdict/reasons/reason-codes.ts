@@ -2,7 +2,7 @@
 type WaitOwner =
   | "person" // Someone has to push a commit, or change the GitRepo or the clusters.
   | "fleet" // Fleet's controllers, or the Job that they start.
-  | "otherClusters" // The rolloutStrategy goes on when other clusters make room.
+  | "otherClusters" // The rolloutStrategy continues when enough other clusters are ready.
   | "settings" // A pause, a schedule, a dependency or Helm values: someone chose this wait.
   | "agent" // The cluster's agent, which has not reported on the work yet.
   | "release" // The Helm release or its resources, by the agent's own report.
@@ -12,7 +12,7 @@ type WaitOwner =
 /** When a wait becomes a failure. */
 type DeadlineKind =
   | "none" // Never. It is only reported.
-  | "suspended" // Never, and the cluster's deadline begins anew after it.
+  | "suspended" // Never, and the cluster's deadline restarts after it.
   | "grace" // When the grace for errors is over.
   | "cluster" // After `notReadyDeadline`, counted for each cluster (compute-verdict.ts).
   | "rollout"; // After `notReadyDeadline`, counted from the rollout's last progress (find-failure.ts).
@@ -28,7 +28,7 @@ interface ReasonTraits {
   readonly isStall?: true;
 }
 
-/** `part`: the part of the rule that is broken (ready-rule.ts). */
+/** `part`: the part of the rule that is violated (ready-rule.ts). */
 type Row = readonly [
   part: "A" | "B" | "C" | "hold",
   work: WaitOwner,

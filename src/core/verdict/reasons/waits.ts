@@ -4,15 +4,14 @@ import { reasonCodes } from "./reason-codes.ts";
 import type { Reason } from "../rollout.ts";
 import type { Scope } from "../scope.ts";
 
-/** The BundleDeployments of one scope. */
 export interface ScopeDeployments {
   readonly scope: Scope;
   readonly evaluated: readonly EvaluatedDeployment[];
 }
 
-/** What can keep Fleet's rollout from going on. Fleet knows nothing of targets, so this covers all scopes. */
+/** What can block Fleet's rollout. Fleet does not distinguish Signalman's targets, so this covers all scopes. */
 export interface RolloutBlockers {
-  /** By the name of a bundle: one place where it failed. */
+  /** By bundle name: one cluster on which the bundle failed. */
   readonly failures: ReadonlyMap<string, Blocker>;
   /** True if some cluster may take any time. */
   readonly isDeadlineExempt: boolean;
@@ -30,7 +29,7 @@ export function findRolloutBlockers(scopes: readonly ScopeDeployments[]): Rollou
   let isDeadlineExempt = false;
   for (const { scope, evaluated } of scopes) {
     for (const { deployment, cluster, verdict, reason } of evaluated) {
-      // The agent of a held-back cluster may not have answered earlier work yet, and so can keep other clusters waiting.
+      // The agent of a held-back cluster may not have responded to earlier work yet, and so can keep other clusters waiting.
       isDeadlineExempt ||= verdict.isDeadlineExempt || (isHeldBack(reason) && scope.memory.awaitingAgent.has(deployment.uid));
       if (verdict.status !== "failed") continue;
       const { bundleName } = deployment;
@@ -42,7 +41,7 @@ export function findRolloutBlockers(scopes: readonly ScopeDeployments[]): Rollou
   return { failures, isDeadlineExempt };
 }
 
-/** Says for each held-back cluster what it waits for. */
+/** Sets `waitsFor` for each held-back cluster. */
 export function addWaits(
   { scope, evaluated }: ScopeDeployments,
   { failures, isDeadlineExempt }: RolloutBlockers,
@@ -54,7 +53,7 @@ export function addWaits(
     if (verdict.status === "updating" && changedBy === memory.key?.commit && !isHeldBack(reason))
       working.add(deployment.bundleName);
   const describeWait = ({ code, bundle, message }: Reason): string => {
-    // Fleet has staged the change on a cluster that is out of sync, so no partition is in its way.
+    // Fleet has staged the change on a cluster that is out of sync, so no partition blocks it.
     const isStaged = code === "OutOfSync";
     const failed = failures.get(bundle);
     if (failed !== undefined && !working.has(bundle) && (isStaged || !failed.isBehindStop))
@@ -69,7 +68,7 @@ export function addWaits(
   });
 }
 
-/** The wait of clusters that lack a BundleDeployment of `bundles`. `partition`: where Fleet stopped before it reached them. */
+/** The wait of clusters without a BundleDeployment of `bundles`. `partition`: where Fleet stopped before it reached them. */
 export function getMissingClusterWait(
   { bundles, partition, target }: { bundles: readonly string[]; partition: string | undefined; target: string },
   { failures, isDeadlineExempt }: RolloutBlockers,
@@ -80,7 +79,7 @@ export function getMissingClusterWait(
   return { on: mayLast ? "excused" : "fleet", message: partition === undefined ? "" : formatPartitionWait(partition) };
 }
 
-/** Collects the reasons. For a held-back or missing cluster, the message says what the cluster waits for. */
+/** For a held-back or missing cluster, the message describes what the cluster waits for. */
 export function collectReasons(evaluated: readonly ClusterEvaluation[]): readonly Reason[] {
   return evaluated.flatMap(({ reason, waitsFor }) =>
     reason === null ? [] : { ...reason, message: (waitsFor ?? reason).message },

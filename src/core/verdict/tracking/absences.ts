@@ -9,14 +9,14 @@ import { storedVersion } from "../../fleet/stored-version.ts";
  * reconcile/deleted-bundles.ts and reconcile/untargeted.ts.
  */
 export interface Absences {
-  /** `attempt` names the attempt in which the Bundle was deleted. The Job of a later one decides whether it is still wanted. */
+  /** `attempt` names the attempt in which the Bundle was deleted. The Job of a later attempt shows whether it is still in git. */
   readonly deleted: readonly (DeletedBundle & { readonly attempt: string })[];
   readonly untargeted: readonly UntargetedBundle[];
 }
 
-/** A bundle that Fleet has taken off a cluster, although the Bundle has not changed. */
+/** A bundle that Fleet has removed from a cluster, although the Bundle has not changed. */
 export interface UntargetedBundle extends DeploymentLocation {
-  /** When the first of the losses was seen that are reported together with this one. */
+  /** When the first removal was seen among those that are reported together with this one. */
   readonly sinceMs: number;
   /** Fleet's commit at that time. */
   readonly commit: string;
@@ -31,7 +31,7 @@ interface PreviousStage {
   readonly isProduction?: boolean | undefined;
 }
 
-/** A cluster that has been without an app for a day is taken to be meant so. */
+/** If a cluster has been without an app for a day, that is assumed to be intended. */
 export const untargetedKeptMs = 86_400_000;
 
 export const noAbsences: Absences = { deleted: [], untargeted: [] };
@@ -78,7 +78,7 @@ const storedSchema = z.object({
   ),
 });
 
-/** Enough for a Bundle on some 2,000 clusters. A longer text is not stored, and a restart then forgets the absences. */
+/** Enough for a Bundle on some 2,000 clusters. A longer text is not stored, so the absences are then lost at a restart. */
 const storedLengthMax = 49_152;
 
 /** A cache, because each verdict serializes the memory. */

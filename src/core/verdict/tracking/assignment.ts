@@ -26,28 +26,28 @@ export type Assignment = Readonly<MutableAssignment>;
 interface MutableAssignment {
   /** What the cluster should run: the staged id, which covers content and options. null until the object is first seen. */
   desiredId: string | null;
-  /** What Fleet has told the agent to run. */
+  /** The id that Fleet has given the agent to run (`spec.deploymentID`). */
   givenId: string | null;
-  /** Whether the cluster runs the wanted id well and, if not, why and since when. */
+  /** Whether the desired id is healthy on the cluster and, if not, why and since when. */
   readonly health: ObjectHealth;
-  /** The commit that last changed the wanted id; "" if that change ran before the rollout began. */
+  /** The commit that last changed the desired id; "" if that change ran before the rollout began. */
   changedBy: string;
-  /** True once the wanted id has run well for more than a moment. The next rollout then closes the change. */
+  /** True once the desired id has been healthy for `limits.steadyMinMs`. The next rollout then closes the change. */
   hasRun: boolean;
-  /** True once this process has seen any id run well. */
+  /** True once this process has seen any id healthy. */
   hasEverRun: boolean;
   /** The commit that brought the given id, also after its change was closed; "" if no commit is known to have. */
   givenBy: string;
   /** When the given id arrived. Storage keeps only the order of these times, so after a restart this is a small number. */
   givenOrder: number;
-  /** The last problem that was reported about the given id; null once that id has run well for more than a moment. */
+  /** The last problem that was reported about the given id; null once that id has been healthy for `limits.steadyMinMs`. */
   symptom: Symptom | null;
-  /** The trouble from before the given id, kept until that id has run well. */
+  /** The problem from before the given id, kept until that id has been healthy. */
   earlier: EarlierProblem | null;
-  /** Since when the object has the rollout's commit as its label; Infinity if it has not. Until then the wanted id is old. */
+  /** Since when the object has the rollout's commit as its label; Infinity if it has not. Until then the desired id is old. */
   labelledMs: number;
   /**
-   * Whether the wanted id changed in this rollout: together with the label, or in a later update. unconfirmed: it changed in an
+   * Whether the desired id changed in this rollout: together with the label, or in a later update. unconfirmed: it changed in an
    * earlier attempt at this commit, whose Job may have cloned another commit.
    */
   staged: "no" | "withLabel" | "later" | "unconfirmed";
@@ -61,17 +61,17 @@ interface MutableAssignment {
   key: string;
   /** Identifies the object and its last report of an error in storage; "" if it had none. Unlike `key`, it survives new ids. */
   errorKey: string;
-  /** A cache of the trouble's stored form, so that only changed objects are serialized again. `observeAssignment` clears it. */
+  /** A cache of the problem's stored form, so that only changed objects are serialized again. `observeAssignment` clears it. */
   problemRow: ProblemRow | undefined;
 }
 
-/** Troubles with the same `group` share a row in storage. */
+/** Problems with the same `group` share a row in storage. */
 export interface ProblemRow {
   readonly group: string;
   readonly numbers: readonly number[];
 }
 
-/** What an earlier process knew about an object. */
+/** What an earlier process stored about an object. */
 export interface RestoredAssignment extends Pick<
   Assignment,
   "changedBy" | "staged" | "hasRun" | "givenBy" | "givenOrder" | "earlier"
@@ -114,9 +114,8 @@ export function restoreAssignment(
 }
 
 /**
- * Sets new ids. A new wanted id is a change that has not run yet, made by the commit `changedBy`. The exception is a staged
+ * Sets new ids. A new desired id is a change that has not run yet, made by the commit `changedBy`. The exception is a staged
  * change that is reverted before the agent got it: the cluster never ran anything else, so no commit has changed the cluster.
- *
  * Returns true if the new ids are progress. Only the first new work of a rollout counts, so that progress cannot repeat for ever.
  */
 export function updateAssignmentIds(
@@ -154,10 +153,7 @@ function getGivenByCommit({ givenBy, changedBy, desiredId, givenId }: Assignment
   return givenBy || (desiredId === givenId ? changedBy : "");
 }
 
-/**
- * Notes whether the wanted id has run well. Call this before the other transitions, because they can reset
- * `health.okOrModifiedMs`.
- */
+/** Records whether the desired id has been healthy. Call this before the other transitions, which can reset `okOrModifiedMs`. */
 export function recordHealthyRun(assignment: MutableAssignment, now: number): void {
   if (now - assignment.health.okOrModifiedMs < limits.steadyMinMs) return;
   assignment.hasRun = true;
@@ -167,13 +163,13 @@ export function recordHealthyRun(assignment: MutableAssignment, now: number): vo
   assignment.earlier = null;
 }
 
-/** Notes what the object reports, even if that may still be about its former work. */
+/** Records what the object reports, even if that may still be about its previous work. */
 export function recordSymptom(assignment: MutableAssignment, symptom: Symptom | null): void {
   assignment.earlier = updateEarlierProblem(assignment.earlier, symptom);
   assignment.symptom = symptom ?? assignment.symptom;
 }
 
-/** Notes the agent's report, and returns true if it is a new one. `errorKey` stays when the error ends. */
+/** Records the agent's report, and returns true if it is a new one. `errorKey` stays when the error ends. */
 export function recordAgentReport(assignment: MutableAssignment, reportedMs: number, errorKey = assignment.errorKey): boolean {
   const isNew = reportedMs !== assignment.reportedMs;
   assignment.reportedMs = reportedMs;
@@ -218,11 +214,11 @@ export interface RolloutTransition {
 }
 
 /**
- * Takes an assignment into the next rollout. A change that has run is closed. A change that has not run stays open, under the
+ * Moves an assignment into the next rollout. A change that has run is closed. A change that has not run stays open, under the
  * commit that made it.
- *
- * A Job clones the branch's head, so an unconfirmed Job of `from` may have brought the changes of `to`. They pass to `to`, and so
- * do ids that no rollout has counted. A change that was confirmed before a further attempt is not that attempt's work.
+ * A Job clones the branch's head, so an unconfirmed Job of `from` may have brought the changes of `to`. They are attributed to
+ * `to`, and so are ids that no rollout has counted. A change that was confirmed before a further attempt is not that attempt's
+ * work.
  */
 export function carryOverAssignment(
   assignment: MutableAssignment,
@@ -245,7 +241,7 @@ export function carryOverAssignment(
 
 /**
  * Replaces an outdated staged id by the given id. Behind the partition at which Fleet stopped, an earlier commit's id can stay
- * staged on a cluster that already has what Fleet wants (fleet-facts §1.4).
+ * staged on a cluster that already has the desired id (fleet-facts §1.4).
  */
 export function fixOutdatedStagedId(
   deployment: BundleDeploymentRecord,
@@ -257,7 +253,7 @@ export function fixOutdatedStagedId(
   return isOutdated ? { ...deployment, stagedDeploymentId: deploymentId } : deployment;
 }
 
-/** "reached": Fleet's rollout has come to the cluster, or has nothing for it. Otherwise the ids say nothing about the commit. */
+/** "reached": Fleet's rollout has come to the cluster, or has nothing for it. Otherwise the ids show nothing about the commit. */
 export type RolloutReach = "reached" | "heldBack" | "unknown";
 
 /** A change of the ids overrules the Bundle's status, which can stay outdated for ever (fleet-facts §1.6). */
@@ -267,7 +263,7 @@ export function getRolloutReach(
   heldBack: HeldBackClusters | null,
 ): RolloutReach {
   if (heldBack === null || staged === "later") return "reached";
-  // An id that came with the label may be the former commit's, if two updates were seen as one.
+  // An id that came with the label may be the previous commit's, if two updates were seen as one.
   if (heldBack.clusters.includes(getClusterKey(deployment))) return "heldBack";
   return heldBack.isComplete || staged === "withLabel" ? "reached" : "unknown";
 }

@@ -2,8 +2,8 @@ import type { Assignment } from "./assignment.ts";
 import { getRelapseWindowMs, getRunningSinceMs } from "./health.ts";
 
 /**
- * Since when a bundle is down on a cluster; Infinity if it runs, or only waits. New work does not begin that time anew. Neither
- * does a round of a crash loop: all its rounds count as if they had no gap.
+ * Since when a bundle is down on a cluster; Infinity if it runs, or only waits. New work does not reset that time. Neither does a
+ * round of a crash loop: all its rounds count as if they had no gap.
  */
 export function getDownSinceMs({ health, symptom, earlier }: Assignment, now: number): number {
   const { hasRelapsed, unhealthyMs, brokenMs, codeMs } = health;

@@ -2,8 +2,8 @@ import { hash } from "node:crypto";
 import type { Violation } from "../ready-rule/clause.ts";
 import type { ObjectHealth } from "./health.ts";
 
-// New work restarts every deadline, because it may be the fix. This file remembers the trouble from before the new work, so that
-// the right commit is blamed if the work fixes nothing.
+// New work restarts every deadline, because it may be the fix. This file keeps the problem from before the new work, so that the
+// right commit is blamed if the work fixes nothing.
 
 /** What an object reports, without the parts that change by themselves. The texts are hashes, so they can be stored. */
 export interface Symptom {
@@ -14,10 +14,10 @@ export interface Symptom {
   readonly others: number;
 }
 
-/** The trouble that an object had when it got new work. */
+/** The problem that an object had when it got new work. */
 export interface EarlierProblem extends Symptom {
   readonly sinceMs: number;
-  /** The commit that had last changed the object when the trouble began; "" if that is not known. */
+  /** The commit that had last changed the object when the problem began; "" if that is not known. */
   readonly commit: string;
 }
 
@@ -27,10 +27,10 @@ const startingMs = 60_000;
 const timestamps = /\d{4}-\d\d-\d\dT[\d:.]+/g;
 /** Counts of Pods, such as `0/1`, change with each round of a crash loop. */
 const podCounts = /\d{1,9}\/\d{1,9}/g;
-/** After ten minutes, Kubernetes has these words for new Pods that are still not ready. */
+/** After ten minutes, Kubernetes shows this message for new Pods that are still not ready. */
 const progressDeadline = /(?:ReplicaSet "[^"]{0,300}" has timed out progressing, )?Progress deadline exceeded/;
 
-/** null unless `violation` is an error, or a resource that is not ready or is modified. */
+/** null unless the violation is an error, or a resource that is not ready or is modified. */
 export function toSymptom(violation: Violation | null, others = 0): Symptom | null {
   if (
     violation?.code === "ErrApplied" ||
@@ -62,7 +62,7 @@ interface ProblemState {
   readonly earlier: EarlierProblem | null;
 }
 
-/** The earlier trouble of an object that is about to get new work. `commit` gave it the work that it has had until now. */
+/** The earlier problem of an object that is about to get new work. `commit` gave it the work that it has had until now. */
 export function captureEarlierProblem(state: ProblemState, commit: string, now: number): EarlierProblem | null {
   const { health, hasRun, symptom, earlier } = state;
   if (symptom === null || getRemainingProblem(state) !== null) return earlier;
@@ -74,14 +74,14 @@ export function captureEarlierProblem(state: ProblemState, commit: string, now: 
 }
 
 /**
- * Drops the earlier trouble if the same resource reports a different text. The new work has then touched the resource, and is
+ * Drops the earlier problem if the same resource reports a different text. The new work has then touched the resource, and is
  * blamed for whatever the resource reports from then on.
  */
 export function updateEarlierProblem(earlier: EarlierProblem | null, symptom: Symptom | null): EarlierProblem | null {
   return symptom?.subject === earlier?.subject && symptom?.text !== earlier?.text ? null : earlier;
 }
 
-/** The earlier trouble, if the object's last report shows the same trouble and nothing more. */
+/** The earlier problem, if the object's last report shows the same problem and nothing more. */
 export function getRemainingProblem({ symptom, earlier }: ProblemState): EarlierProblem | null {
   if (symptom === null || earlier === null) return null;
   return symptom.subject === earlier.subject && symptom.others <= earlier.others ? earlier : null;

@@ -31,7 +31,7 @@ test.each<[string, Partial<ObjectHealth>, ...Look[]]>([
   expect(health).toMatchObject(expected);
 });
 
-test("objects that one pass sees alike share their spells, so that a large fleet needs no more memory for them", () => {
+test("objects that change in the same update share their flag objects, so that a large fleet needs no more memory for them", () => {
   const seenAt = (now: number, more: { hasOutage?: true } = {}) => {
     const health = newHealth();
     const resources = { resourceError: false, ...more };

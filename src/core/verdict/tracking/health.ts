@@ -5,7 +5,7 @@ import type { BundleDeploymentRecord } from "../../fleet/record.ts";
 import { serializeCause } from "../../released/cause.ts";
 import type { Timing } from "../timing.ts";
 
-/** A relapse counts as a failure only after it has lasted this long: a short dip is not a crash loop. */
+/** A relapse counts as a failure only after it has lasted this long: a short outage is not a crash loop. */
 const relapseMinMs = 60_000;
 /** Work that has run for this long is no longer being rolled out. */
 const establishedMs = 60_000;
@@ -13,14 +13,13 @@ const establishedMs = 60_000;
 /**
  * The state of one Bundle or BundleDeployment, whichever commit it names: **ok** (`code` null) or **broken** for a reason. Only
  * this file changes it.
- *
  * - `okMs`: the time when the object last became ok. The settle time counts from here.
  * - `brokenMs`: the time when it broke. Deadlines count from here. A recovery of seconds does not reset this time; new work (a
- *   changed deploymentID), the end of an excused wait, and a new problem of resources that were only modified do.
- * - `unhealthyMs` adds up if it has **relapsed**: resources that were ready fail repeatedly, and serve in between for less
- *   than twice as long as they have been down (a crash loop).
- * - It is **reduced** if it ran well and now lacks Pods, while at least half still serve. That has no deadline, and its time does
- *   not count for a later outage.
+ *   changed deploymentID), the end of a wait without a deadline, and a new problem of resources that were only modified do.
+ * - `unhealthyMs` adds up if it has **relapsed**: resources that were ready fail repeatedly, and serve in between for less than
+ *   twice as long as they have been down (a crash loop).
+ * - It is **reduced** if it was healthy and now has too few Pods, while at least half still serve. That has no deadline, and its
+ *   time does not count for a later outage.
  * - `errorMs`: the time when applying began to fail. The agent's retries hide the error briefly and do not reset this time;
  *   success, a wait for a dependency and new work do.
  */
@@ -35,7 +34,7 @@ interface MutableHealth {
   okMs: number;
   /** Like `okMs`, but ignores modified resources, which some scopes do not count (`modified: ignore`). */
   okOrModifiedMs: number;
-  /** Like `okOrModifiedMs`, but also goes on while the object is reduced. */
+  /** Like `okOrModifiedMs`, but also continues while the object is reduced. */
   servingMs: number;
   /** True once the present work has served for `establishedMs`. */
   isEstablished: boolean;
@@ -56,14 +55,14 @@ interface MutableHealth {
   permanentMs: number;
   /** A resource has failed and is not progressing (`nonReadyStatus[].summary.error`). */
   isResourceError: boolean;
-  /** Whether a resource is missing, and whether a workload is unavailable. `code` shows only the first broken clause. */
+  /** Whether a resource is missing, and whether a workload is unavailable. `code` shows only the first violated clause. */
   missingResource: TimedFlag;
   outage: TimedFlag;
   /** Only the first ok counts as progress, so that progress cannot repeat for ever. */
   hasBeenOk: boolean;
 }
 
-/** Whether something is so, and since when this process has seen that answer. */
+/** A boolean, and the time since which this process has seen that value. */
 export interface TimedFlag {
   readonly isOn: boolean;
   readonly sinceMs: number;
@@ -71,7 +70,7 @@ export interface TimedFlag {
 
 const unseen: TimedFlag = { isOn: false, sinceMs: Infinity };
 
-/** A cache of the newest spells. One pass begins the same spell for thousands of BundleDeployments, and they share one object. */
+/** A cache of the newest flags. One update sets the same flag for thousands of BundleDeployments, and they share one object. */
 const newestFlags = { on: unseen, off: unseen };
 
 function updateFlag(before: TimedFlag, isOn: boolean, now: number): TimedFlag {
@@ -90,7 +89,7 @@ export function getRunningSinceMs({ okOrModifiedMs, missingResource }: ObjectHea
 export interface StoredHealth extends Readonly<Pick<ObjectHealth, "brokenMs" | "codeMs" | "errorMs" | "permanentMs">> {
   /** 0 unless the BundleDeployment had relapsed. */
   readonly unhealthyMs: number;
-  /** See `RolloutMemory.unanswered`; Infinity if the agent has answered. */
+  /** See `RolloutMemory.awaitingAgent`; Infinity if the agent has responded. */
   readonly givenMs: number;
   /** True if the object's resources were only modified. */
   readonly wasOnlyModified?: boolean;
@@ -124,7 +123,7 @@ export function resetFirstOk(health: MutableHealth): void {
   health.hasBeenOk = false;
 }
 
-/** Takes the present work as established, because an earlier process has seen it run. */
+/** Marks the current work as established, because an earlier process has seen it run. */
 export function markEstablished(health: MutableHealth): void {
   health.isEstablished = true;
 }
@@ -152,11 +151,11 @@ export interface HealthObservation {
   readonly isPermanent: boolean;
   /** Absent for a Bundle. */
   readonly resources?: Pick<BundleDeploymentRecord, "resourceError" | "hasMissingResource" | "hasOutage" | "isHalfAvailable">;
-  /** The agent was away and has only just begun, so its deadline starts now. */
+  /** The agent was offline and has only just begun the work, so its deadline starts now. */
   readonly hasReconnected: boolean;
 }
 
-/** Updates the health with the current finding. Afterwards `okMs` is finite if `code` is null, and otherwise `brokenMs` is. */
+/** Applies an observation. Afterwards `okMs` is finite if `code` is null, and otherwise `brokenMs` is. */
 export function updateHealth(health: MutableHealth, observation: HealthObservation, now: number): void {
   const { code = null, message = "" } = observation.violation ?? {};
   if (observation.hasReconnected) health.brokenMs = Infinity;
@@ -235,7 +234,7 @@ export function getRelapseEndMs(health: ObjectHealth): number {
   return health.hasRelapsed ? health.servingMs + getRelapseWindowMs(health) : -Infinity;
 }
 
-/** The time at which relapses add up to the deadline; Infinity without a relapse. A short dip is never enough. */
+/** The time at which relapses add up to the deadline; Infinity without a relapse. A short outage is never enough. */
 export function getRelapseDeadlineMs({ codeMs, unhealthyMs, hasRelapsed }: ObjectHealth, deadlineMs: number): number {
   return hasRelapsed ? codeMs + Math.max(relapseMinMs, deadlineMs - unhealthyMs) : Infinity;
 }

@@ -1,4 +1,4 @@
-/** A branch's head as its host reported it. `requestedMs`: when the request was sent, to order the answer among other facts. */
+/** A branch's head as its host reported it. `requestedMs`: when the request was sent, to order the response among other facts. */
 export interface BranchHead {
   readonly sha: string;
   readonly requestedMs: number;

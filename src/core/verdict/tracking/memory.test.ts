@@ -23,7 +23,7 @@ test.each<[string, commit: string, isConfirmed: boolean, Partial<RolloutMemory>]
   ["another commit", "b", true, { commitMs: 9, isChangedEverywhere: false, unconfirmedCommit: "" }],
   ["a commit that the last Job may have cloned", "b", false, { commitMs: 9, isChangedEverywhere: true, unconfirmedCommit: "a" }],
   ["the same commit", "a", true, { commitMs: 1, isChangedEverywhere: true, unconfirmedCommit: "" }],
-])("an attempt at %s takes over no proof", (_name, commit, isConfirmed, expected) => {
+])("an attempt at %s inherits no proof from the previous attempt", (_name, commit, isConfirmed, expected) => {
   const memory = { ...begin(newMemory(), "a", true, 1), isChangedEverywhere: true, hasMetRule: true };
   recordApplied(memory, [], 2);
   recordWritten(memory, true, 2);
@@ -38,7 +38,7 @@ test.each<[string, commit: string, isConfirmed: boolean, Partial<RolloutMemory>]
   });
 });
 
-test("each broken clause of rule A keeps its time, and only the first time that it holds is progress", () => {
+test("each violated clause of rule A keeps its time, and only the first time that the rule holds is progress", () => {
   const memory = begin(newMemory(), "a", true, 1);
   recordApplied(memory, ["JobUnfinished"], 2);
   recordApplied(memory, ["NotAccepted", "JobUnfinished"], 3);
@@ -51,7 +51,7 @@ test("each broken clause of rule A keeps its time, and only the first time that 
   expect(memory).toMatchObject({ appliedMs: 6, firstAppliedMs: 4, progressMs: 4 });
 });
 
-test("the stored form of a trouble is worked out again only after a look at its object", () => {
+test("the stored form of a problem is recomputed only after its object is observed again", () => {
   const memory = begin(newMemory(), "a", true, 1);
   const assignment = { ...newAssignment(), key: "abcdef" };
   memory.bundles.set("uid", assignment);

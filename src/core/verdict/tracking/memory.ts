@@ -30,11 +30,11 @@ interface MutableMemory {
   startedMs: number;
   /** The start of the first attempt at this commit. A problem that is older is not the commit's. */
   commitMs: number;
-  /** What the rollout has taken away: by `namespace/name` the clusters that lost a bundle, and the names of those bundles. */
+  /** What the rollout has removed: by `namespace/name` the clusters that lost a bundle, and the names of those bundles. */
   readonly removed: { readonly clusters: Map<string, DeploymentLocation>; readonly bundles: Set<string> };
   /** True if something changed, but a restart has lost on which clusters. */
   isChangedEverywhere: boolean;
-  /** True once an object has vanished while this process watched, or since the former process stored the memory. */
+  /** True once an object has vanished while this process watched, or since the previous process stored the memory. */
   hasLostObjects: boolean;
   /** The previous commit, if its Job may have cloned the rollout's commit; else "". See `Rollout.mayHaveComeEarlier`. */
   unconfirmedCommit: string;
@@ -64,9 +64,12 @@ interface MutableMemory {
   /** True if an earlier Job of this attempt is known to have cloned the commit. */
   wasConfirmed: boolean;
   branchHead: BranchHead | null;
-  /** Since when the host is known to have another head than the rollout's commit. Known only if a rule asks for `GitRepoBehind`. */
+  /**
+   * Since when the host is known to have another head than the rollout's commit. Known only if a rule subscribes to
+   * `GitRepoBehind`.
+   */
   behindMs: number;
-  /** A commit that Fleet polled but refuses (Accepted=False), and since when. */
+  /** A commit that Fleet polled but rejects (Accepted=False), and since when. */
   rejected: { readonly commit: string; readonly sinceMs: number } | null;
   /** Since when each part of rule A does not hold. */
   waits: ReadonlyMap<ReasonCode, number>;
@@ -79,7 +82,10 @@ interface MutableMemory {
   readonly bundles: Map<string, Assignment>;
   readonly deployments: Map<string, Assignment & DeploymentLocation>;
   readonly bundlesByName: Map<string, BundleRecord>;
-  /** Uid of a BundleDeployment with unanswered work → its cluster's last check-in when the work was given (track-responses.ts). */
+  /**
+   * By uid, the BundleDeployments whose agent has not responded to new work. The value is the cluster's last check-in when the
+   * work was given (track-responses.ts).
+   */
   readonly awaitingAgent: Map<string, number>;
   /** What an earlier process stored. Empty after the first pass over the objects. */
   restored: RestoredMemory;
@@ -185,8 +191,8 @@ export function finishRestore(memory: MutableMemory, now: number): void {
 }
 
 /**
- * Follows a commit that Fleet refuses (a restriction, a secret, a Job that cannot be made). It is only in `pollingCommit`
- * (fleet-facts §1.1, step 3). After a restart a known refusal is due at once: the older commit must not be reported in between.
+ * Tracks a commit that Fleet rejects (a restriction, a secret, a Job that cannot be created). It is only in `pollingCommit`
+ * (fleet-facts §1.1, step 3). After a restart a known rejection is due at once: the older commit must not be reported in between.
  */
 export function trackRejectedCommit(
   memory: MutableMemory,
@@ -199,14 +205,14 @@ export function trackRejectedCommit(
   else if (memory.rejected?.commit !== pollingCommit) memory.rejected = { commit: pollingCommit, sinceMs };
 }
 
-/** Notes which clauses of rule A are broken. A clause that was already broken keeps the time at which it broke. */
+/** Records which clauses of rule A are violated. A clause that was already violated keeps its start time. */
 export function recordApplied(memory: MutableMemory, codes: readonly ReasonCode[], now: number): void {
   const lasting = [...memory.waits].filter(([code]) => codes.includes(code));
   memory.waits = new Map([...lasting, ...codes.filter((it) => !memory.waits.has(it)).map((it) => [it, now] as const)]);
   memory.appliedMs = codes.length > 0 ? Infinity : Math.min(memory.appliedMs, now);
 }
 
-/** Notes whether the Job has ended and has written Bundles. Only a poll after the first such moment confirms the commit. */
+/** Records whether the Job has ended and has written Bundles. Only a poll after this was first true confirms the commit. */
 export function recordWritten(memory: MutableMemory, isWritten: boolean, now: number): void {
   memory.writtenMs = isWritten ? Math.min(memory.writtenMs, now) : Infinity;
   if (!isWritten || memory.firstAppliedMs !== Infinity) return;
@@ -216,8 +222,8 @@ export function recordWritten(memory: MutableMemory, isWritten: boolean, now: nu
 }
 
 /**
- * Forgets the confirmation, because a new Job for the same commit clones again. `wasConfirmed` is kept to decide which commit
- * made the changes so far: the Job of a new revision can be seen before its GitRepo.
+ * Resets the confirmation, because a new Job for the same commit clones again. `wasConfirmed` is kept to decide which commit made
+ * the changes so far: the Job of a new revision can be seen before its GitRepo.
  */
 export function resetConfirmation(memory: MutableMemory, wasConfirmed: boolean): void {
   memory.wasConfirmed = wasConfirmed;
@@ -226,12 +232,14 @@ export function resetConfirmation(memory: MutableMemory, wasConfirmed: boolean):
   memory.confirmedMs = Infinity;
 }
 
-/** Notes that the commit was still the branch's head at `atMs`, after it was applied. The earliest proof counts. */
+/** Records that the commit was still the branch's head at `atMs`, after it was applied. The earliest proof counts. */
 export function confirmCommit(memory: MutableMemory, atMs: number): void {
   memory.confirmedMs = Math.min(memory.confirmedMs, atMs);
 }
 
-/** Records the branch's head that `judge` asked for (`wantsBranchHeadAfterMs`), unless a later request was answered first. */
+/**
+ * Records the head that an evaluation requested (`wantsBranchHeadAfterMs`), unless the response to a later request came first.
+ */
 export function recordBranchHead(memory: MutableMemory, head: BranchHead): void {
   if (memory.branchHead !== null && memory.branchHead.requestedMs > head.requestedMs) return;
   memory.branchHead = head;
@@ -263,9 +271,9 @@ export function recordProgress(memory: MutableMemory, now: number): void {
 }
 
 /**
- * Forgets a deleted object. Until the whole rule has held, a lost BundleDeployment is a change of this rollout; later it is a
- * cluster that leaves. The loss restarts the settle time also if the count was wrong before, because a target may not wait for the
- * count (missing-deployments.ts).
+ * Drops a deleted object. Until the whole rule has held, a lost BundleDeployment is a change of this rollout; later it is a
+ * cluster that leaves. The loss restarts the settle time also if the count was wrong before, because a target may not wait for
+ * the count (missing-deployments.ts).
  */
 export function removeTrackedObject(memory: MutableMemory, uid: string): void {
   const { bundles, bundlesByName, deployments, removed } = memory;
@@ -283,7 +291,7 @@ export function removeTrackedObject(memory: MutableMemory, uid: string): void {
   removed.bundles.add(location.bundleName);
 }
 
-/** Notes that the objects were read up to `version` of the change log, and whether the BundleDeployments are all there. */
+/** Records that the objects were read up to `version` of the change log, and whether all BundleDeployments exist. */
 export function recordDeploymentCount(
   memory: MutableMemory,
   { version, hasAll }: { version: number; hasAll: boolean },
@@ -294,7 +302,7 @@ export function recordDeploymentCount(
   memory.version = version;
 }
 
-/** Ends a pass of `track` over the GitRepo. */
+/** The last step of `updateMemory`. */
 export function finishTracking(
   memory: MutableMemory,
   { gitRepo, hasMetRule }: { gitRepo: GitRepoRecord; hasMetRule: boolean },

@@ -5,7 +5,7 @@ import type { RolloutMemory } from "./memory.ts";
 import type { PreviousCommit } from "../rollout.ts";
 import type { Scope } from "../scope.ts";
 
-/** The ending rollout's commit if Fleet has applied it; otherwise the previous value of `previous`. */
+/** The ending rollout's commit if Fleet has applied it; otherwise the existing value of `memory.previous`. */
 export function getLastAppliedCommit(
   memory: RolloutMemory,
   { isConfirmed }: { isConfirmed: boolean },

@@ -5,7 +5,7 @@ import { getCheckinGapMaxMs } from "../../fleet/checkins.ts";
 import type { RolloutMemory } from "./memory.ts";
 
 /**
- * The cluster, if the change is only a punctual check-in of its agent; otherwise null. 1,000 clusters make one check-in every
+ * The cluster, if the change is only an on-time check-in of its agent; otherwise null. 1,000 clusters make one check-in every
  * second. Without this filter, each would cause a new verdict on every GitRepo with all of its clusters.
  */
 export function detectRoutineCheckin(change: RecordChange, inventory: Inventory): ClusterRecord | null {
@@ -19,8 +19,8 @@ export function detectRoutineCheckin(change: RecordChange, inventory: Inventory)
 }
 
 /**
- * True if a check-in of the cluster can change a verdict. That is so if one of its bundles has a problem or unanswered work,
- * because the check-in shows that the agent is online and its last report is still valid.
+ * True if a check-in of the cluster can change a verdict. That is so if one of its bundles has a problem or awaits the agent's
+ * response, because the check-in shows that the agent is online and its last report is still valid.
  */
 export function isAwaitingCheckin(memory: RolloutMemory | undefined, { name }: ClusterRecord): boolean {
   if (memory === undefined) return true;

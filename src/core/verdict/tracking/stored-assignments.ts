@@ -18,7 +18,7 @@ export function computeAssignmentKey(...identity: readonly string[]): string {
 }
 
 /**
- * How many commits are stored as possible causes of later trouble. Every write carries them, and a GitRepo can have hundreds of
+ * How many commits are stored as possible causes of later problems. Every write includes them, and a GitRepo can have hundreds of
  * bundles. An older change is rarely a cause.
  */
 const causesMax = 20;
@@ -26,11 +26,10 @@ const causesMax = 20;
 const stagedValues = ["no", "withLabel", "later", "unconfirmed"] as const;
 
 /**
- * Objects in the same state share a row: `KEYS,COMMIT,STAGED`, with indexes into `commits` and `stagedValues`. A trouble adds
+ * Objects in the same state share a row: `KEYS,COMMIT,STAGED`, with indexes into `commits` and `stagedValues`. A problem adds
  * `hasRun`, `unhealthyMs`, the times of `buildProblemRow` counted from the rollout's start, and a 1 if its resources are only
- * modified. Numbers are in base 36; Infinity is empty.
- * After a `;` come `givenBy` as an index and the fields of an earlier trouble; both are absent if there is nothing to say.
- * `errors` joins the `errorKey`s of the troubles, and is absent if there are none.
+ * modified. Numbers are in base 36; Infinity is empty. After a `;` come `givenBy` as an index and the fields of an earlier
+ * problem; both are omitted if they are not set. `errors` joins the `errorKey`s of the problems, and is absent if there are none.
  */
 export const storedAssignments = z.object({
   commits: z.array(z.string()),
@@ -47,7 +46,7 @@ interface Row {
   readonly suffix: string;
 }
 
-/** A row without trouble, with an assignment that belongs in it for as long as no commit is added. */
+/** A row without a problem, with an assignment that belongs in it for as long as no commit is added. */
 interface HealthyRow {
   readonly assignment: Assignment;
   readonly row: Row;
@@ -58,7 +57,7 @@ function belongsInRow({ assignment }: HealthyRow, { changedBy, staged, givenBy }
   return assignment.changedBy === changedBy && assignment.staged === staged && assignment.givenBy === givenBy;
 }
 
-/** Serializes the assignments, with the oldest troubles first. An object that does not fit counts as changed after a restart. */
+/** Serializes the assignments, with the oldest problems first. An object that does not fit counts as changed after a restart. */
 export function serializeAssignments(memory: RolloutMemory, timer: WakeTimer): StoredAssignments {
   const commits = listNewestCauses(memory);
   const indexOf = (commit: string) => (commits.includes(commit) ? commits.indexOf(commit) : commits.push(commit) - 1);
@@ -70,7 +69,7 @@ export function serializeAssignments(memory: RolloutMemory, timer: WakeTimer): S
     const commit = indexOf(changedBy);
     const staged = stagedValues.indexOf(assignment.staged);
     const problem = hasProblemToStore(assignment, timer) ? (problemRow ?? buildProblemRow(assignment, uid, memory)) : undefined;
-    // Most objects have no trouble, and are in one of very few states.
+    // Most objects have no problem, and are in one of very few states.
     const existing =
       problem === undefined
         ? healthyRows.find((it) => belongsInRow(it, assignment) && it.commitCount === commits.length)
@@ -99,7 +98,7 @@ export function serializeAssignments(memory: RolloutMemory, timer: WakeTimer): S
     if (problem === undefined)
       return void (healthyRows = [{ assignment, row, commitCount: commits.length }, ...healthyRows.slice(0, 3)]);
     errorKeys.push(errorKey);
-    // Troubles of the same second share the times of the oldest, which is the one that fails the rollout.
+    // Problems of the same second share the times of the oldest, which is the one that fails the rollout.
     const { numbers } = row;
     problem.numbers.forEach((it, index) => (numbers[index] = Math.min(it, numbers[index] ?? it)));
   };
@@ -140,7 +139,7 @@ interface SuffixOptions {
   readonly startedMs: number;
 }
 
-/** The end of a row, from the `;` on. Earlier troubles of the same second share a `group`, and so a row. */
+/** The end of a row, from the `;` on. Earlier problems of the same second share a `group`, and so a row. */
 function buildRowSuffix({ givenBy, earlier }: Assignment, { commits, indexOf, isUnhealthy, startedMs }: SuffixOptions) {
   const given = givenBy !== "" && (isUnhealthy || commits.includes(givenBy)) ? indexOf(givenBy) : Infinity;
   if (earlier === null || !isUnhealthy) {
@@ -160,7 +159,7 @@ function parseNumbers(fields: readonly string[]): readonly number[] {
   return fields.map((it) => Number.parseInt(it, 36)).map((it) => (Number.isNaN(it) ? Infinity : it));
 }
 
-/** True if the object has trouble to store. A short wait is not stored: every rollout has some, and each costs a write. */
+/** A short wait is not stored: every rollout has some, and each costs a write. */
 function hasProblemToStore({ health, earlier }: Assignment, timer: WakeTimer): boolean {
   const { code, brokenMs, errorMs, permanentMs, hasRelapsed, okMs } = health;
   if (earlier !== null && !timer.hasPassed(health.okOrModifiedMs + limits.steadyMinMs)) return true;

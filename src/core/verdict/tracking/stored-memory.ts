@@ -63,7 +63,7 @@ const storedSchema = z.object({
   troubles: z.record(z.string(), z.tuple([z.number(), z.number().nullable()])),
   /** By the same keys: `Health.unhealthyMs` of relapsed BundleDeployments. */
   relapses: z.record(z.string(), z.number()).default({}),
-  /** By the same keys: entries of `RolloutMemory.unanswered`. */
+  /** By the same keys: entries of `RolloutMemory.awaitingAgent`. */
   unanswered: z.record(z.string(), z.number()).default({}),
 });
 
@@ -98,7 +98,7 @@ export function serializeMemory(memory: RolloutMemory): { readonly text: string;
     failingApps: memory.failingApps || undefined,
     absences: serializeAbsences(memory.absences),
     waits: Object.fromEntries([...memory.waits].filter(([, sinceMs]) => isOld(sinceMs))),
-    // Every write of a Delivery carries this text, so the usual values are left out.
+    // Every write of a Delivery includes this text, so default values are omitted.
     objects: {
       commits: assignments.commits,
       rows: assignments.rows,

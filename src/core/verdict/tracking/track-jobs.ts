@@ -27,20 +27,18 @@ interface JobContext {
   readonly key: RolloutKey;
   /** The time of the newest poll. */
   readonly polledMs: number;
-  /** Since when rule A is broken by a failed Job; Infinity if it is not. */
+  /** Since when a failed Job violates rule A; Infinity if none does. */
   readonly failedMs: number;
 }
 
 /**
- * Follows the Job that writes the rollout's bundles.
- *
- * The outcome is **notSeen** until a Job for the commit appears, then **unfinished**, then **complete** or **failed**. The end is
- * remembered after the Job is deleted: Fleet deletes a successful Job at once, does not recreate a deleted failed Job, and on
- * 0.13 keeps no trace of it. Another Job for the same commit (a changed secret) starts over. A vanished Job is notSeen again if
- * it was unfinished, or if it had failed and Fleet now denies that, which means that another Job was missed.
- *
- * Returns "another" for any Job not seen before, even the first. Earlier conclusions were then about a former Job: Fleet observes
- * a forced sync before it makes the Job.
+ * Tracks the Job that writes the rollout's bundles.
+ * The outcome is **notSeen** until a Job for the commit appears, then **unfinished**, then **complete** or **failed**. The
+ * outcome is kept after the Job is deleted: Fleet deletes a successful Job at once, does not recreate a deleted failed Job, and
+ * on 0.13 keeps no trace of it. Another Job for the same commit (a changed secret) starts over. A vanished Job is notSeen again
+ * if it was unfinished, or if it had failed and the GitRepo now shows no failure, which means that another Job was missed.
+ * Returns "another" for any Job not seen before, even the first. Earlier conclusions were then about a previous Job: Fleet
+ * observes a forced sync before it creates the Job.
  */
 export function trackJobs(job: MutableJobMemory, { view, key, polledMs, failedMs }: JobContext, now: number): "same" | "another" {
   const { gitRepo } = view;
@@ -60,15 +58,15 @@ export function trackJobs(job: MutableJobMemory, { view, key, polledMs, failedMs
 }
 
 /**
- * True if Fleet has given up the Job `before` for another one, as after a change of a Secret. A new Job has a new deadline. The uid
- * is not stored, so a Job that is found again after a restart is not new.
+ * True if Fleet has replaced the Job `before` by another one, as after a change of a Secret. A new Job has a new deadline. The
+ * uid is not stored, so a Job that is found again after a restart is not new.
  */
 export function isJobRestarted(before: JobMemory, job: JobMemory): boolean {
   return (before.outcome === "failed" && job.outcome !== "failed") || (before.uid !== "" && before.uid !== job.uid);
 }
 
 /**
- * The message for a failed Job. The Job's own text says only that its backoff limit was reached, so the GitRepo's `Stalled`
+ * The message for a failed Job. The Job's own text only states that its backoff limit was reached, so the GitRepo's `Stalled`
  * condition replaces the `existing` message. A failed poll overwrites `Stalled`, and that text is not about the Job.
  */
 function selectFailureMessage(existing: string, { gitJobStatus, stalled, gitPolling }: GitRepoRecord): string {
@@ -95,7 +93,7 @@ function markJobMissed(job: MutableJobMemory, polledMs: number): void {
 
 /**
  * True if the GitRepo's status shows that no Job has failed. The status of Fleet 0.13, which has no `pollingCommit`, is not
- * trusted: there the next poll forgets a failed Job that was deleted.
+ * trusted: there the next poll clears the failure of a Job that was deleted.
  */
 function showsNoFailure({ gitJobStatus, pollingCommit }: GitRepoRecord): boolean {
   return gitJobStatus !== "Failed" && pollingCommit !== "";

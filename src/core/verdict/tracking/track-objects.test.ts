@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { JudgedFleet } from "../../../../test/support/samples/judged-fleet.ts";
 
-test("a cluster that was held back behind a silent one gets its full deadline when that one leaves", () => {
+test("a cluster that was blocked by an offline cluster gets its full deadline when that cluster leaves", () => {
   const fleet = new JudgedFleet(2);
   fleet.silent.add("c0");
   fleet.tick(1_000);

@@ -32,7 +32,7 @@ interface TrackingContext {
   readonly now: number;
 }
 
-/** Follows the Bundles and BundleDeployments added, changed or deleted since the last call, or all if the rollout is new. */
+/** Tracks the Bundles and BundleDeployments added, changed or deleted since the last call, or all if the rollout is new. */
 export function trackObjects(context: TrackingContext): void {
   const { memory, view, now } = context;
   const changed = memory.version === -1 ? null : view.changes.getChangesSince(memory.version);
@@ -58,7 +58,7 @@ export function trackObjects(context: TrackingContext): void {
   recordDeploymentCount(memory, { version: view.changes.version, hasAll: desired === view.bundleDeployments.size }, now);
 }
 
-/** Forgets an object that is gone. A BundleDeployment that leaves is progress: those that waited for it get their full deadline. */
+/** Drops an object that is gone. A BundleDeployment that leaves is progress: those that waited for it get their full deadline. */
 function trackDeletion({ memory, view, now }: TrackingContext, uid: string): void {
   const [tracked, present] = [memory.deployments.get(uid), view.bundleDeployments.get(uid)];
   const wasStaying = tracked !== undefined && tracked.health.code !== "BundleDeleting";
@@ -118,7 +118,7 @@ function trackDeployment(context: TrackingContext, deployment: BundleDeploymentR
   const rawViolation = findViolation(rule.cluster, subject);
   recordSymptom(assignment, toSymptom(rawViolation, deployment.otherUnreadyCount));
   const errorKey = isApplyError(rawViolation) ? computeAssignmentKey(name, String(reportedMs)) : undefined;
-  // A report that is found after a restart is not a new answer of the agent.
+  // A report that is found after a restart is not a new response of the agent.
   const hasReported = recordAgentReport(assignment, reportedMs, errorKey) && !isFirst;
   const isGiven = isNewWork || gotWorkUnwatched(assignment, memory);
   const work = { uid, cluster: view.getCluster(deployment), isGiven, hasReported, workSinceMs: (problem ?? health).brokenMs };
@@ -159,7 +159,9 @@ function isApplyError(violation: Violation | null): boolean {
   return violation?.code === "ErrApplied" || violation?.code === "NotInstalled";
 }
 
-/** True if the agent got work while no process watched, and has not answered: the ids are new, but the error is the stored one. */
+/**
+ * True if the agent got work while no process watched, and has not responded: the ids are new, but the error is the stored one.
+ */
 function gotWorkUnwatched({ key, errorKey }: Assignment, { restored }: RolloutMemory): boolean {
   return restored.errorKeys.has(errorKey) && !restored.assignments.has(key);
 }
@@ -201,8 +203,7 @@ function updateAssignment(
   const ids = { desiredId, givenId, key: computeAssignmentKey(name, desiredId, givenId) };
   const commit = getRolloutCommit(memory);
   const isCurrent = label === commit;
-  // Work that no rollout has counted passes to the next commit (`carryOverAssignment`), also if it is seen only after that
-  // commit.
+  // Work that no rollout has counted is attributed to the next commit (`carryOverAssignment`), even if it is seen only after it.
   const { completedCommit } = memory;
   const isFromLaterCommit = completedCommit !== "" && label !== completedCommit && assignment.labelledMs === Infinity;
   const author = (label === memory.unconfirmedCommit || isFromLaterCommit) && !memory.hasMetRule ? commit : label;
@@ -210,7 +211,7 @@ function updateAssignment(
   const changedBy = isCurrent && memory.hasMetRule ? assignment.changedBy : author;
   if (isFirst) {
     const { assignments, legacyProblems } = memory.restored;
-    // An object that an earlier process did not know has changed since. Without such a process, the object may be of any age.
+    // An object that an earlier process did not store has changed since. Without such a process, the object may be of any age.
     const given = assignments.size > 0 && desiredId === givenId ? { givenBy: changedBy, givenOrder: now } : {};
     const { problem, ...restored } = assignments.get(ids.key) ?? {
       changedBy,

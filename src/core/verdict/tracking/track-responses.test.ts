@@ -23,7 +23,7 @@ test.each<[string, expected: string[], ...Look[]]>([
   expect(looks.map((it) => look(it, false))).toEqual(expected);
 });
 
-test("a redeploy of the agent is no answer", () => {
+test("a redeploy of the agent is not a response", () => {
   const memory = newMemory();
   memory.awaitingAgent.set("u", 100_000);
   const cluster = { lastSeenMs: 995_000, isLastSeenEstimated: true, checkinIntervalMs: 900_000 } as ClusterRecord;

@@ -9,10 +9,10 @@ import { reasonCodes } from "../reasons/reason-codes.ts";
 export const agentWorkMs = 60_000;
 
 /**
- * Tracks whether the agent has answered new work. A BundleDeployment's status stays the same if its agent is away, is busy, or
- * fails at the new work as it did at the old (fleet-facts §2.1). So after work is **given**, the status is stale until the agent
- * has **answered**: it changes the status, or it checks in and has had `agentWorkMs`. Until then the uid is in
- * `RolloutMemory.unanswered`.
+ * Tracks whether the agent has responded to new work. A BundleDeployment's status stays the same if its agent is offline, is
+ * busy, or fails at the new work as it did at the old (fleet-facts §2.1). So after work is **given**, the status is stale until
+ * the agent has **responded**: it changes the status, or it checks in and has had `agentWorkMs`. Until then the uid is in
+ * `RolloutMemory.awaitingAgent`.
  */
 export function trackAgentResponse(
   memory: RolloutMemory,
@@ -29,7 +29,7 @@ export function trackAgentResponse(
   const isPending = !hasReported && (!hasCheckedIn || mayBeBusy);
   if (!isPending) {
     awaitingAgent.delete(uid);
-    // An answer is progress: the clusters that waited for this one get their full deadline.
+    // A response is progress: the clusters that waited for this one get their full deadline.
     recordProgress(memory, now);
   } else if (hasCheckedIn) {
     // The agent is online, but may still be busy. The next pass must see this check-in as new again. But that pass must not see
@@ -40,9 +40,9 @@ export function trackAgentResponse(
 }
 
 interface ResponseState {
-  /** The status is still about the former work. */
+  /** The status is still about the previous work. */
   readonly isPending: boolean;
-  /** The agent missed a check-in. It was away, and has only just begun the work. */
+  /** The agent missed a check-in. It was offline, and has only just begun the work. */
   readonly hasReconnected: boolean;
 }
 
@@ -57,7 +57,7 @@ interface AgentWork {
   readonly workSinceMs: number;
 }
 
-/** Unanswered BundleDeployments whose cluster has checked in. The change log misses them, because they did not change. */
+/** The BundleDeployments in `awaitingAgent` whose cluster has checked in. They did not change, so the change log misses them. */
 export function listNewlyCheckedIn({ awaitingAgent }: RolloutMemory, view: GitRepoView): readonly string[] {
   const uids: string[] = [];
   awaitingAgent.forEach((givenMs, uid) => {
@@ -72,7 +72,7 @@ export function isReportedByAgent(violation: Violation | null): violation is Vio
   return violation !== null && reasonCodes[violation.code].work === "release";
 }
 
-/** Turns an agent's report about the former content into `AwaitingAgent`. */
+/** Turns an agent's report about the previous content into `AwaitingAgent`. */
 export function maskStaleReport(violation: Violation | null): Violation | null {
   return isReportedByAgent(violation) ? newViolation("AwaitingAgent", violation.message) : violation;
 }

@@ -26,11 +26,10 @@ import { checkCommitApplied, checkCommitConfirmed } from "../ready-rule/check-ap
 export { type RolloutMemory, recordBranchHead, newMemory, recordBehind } from "./memory.ts";
 
 /**
- * Updates the memory from the view. Call it after every change of the GitRepo's objects (one or a batch), and before `judge`.
- * Costs O(changed objects).
- *
- * A rollout **begins** when its key changes: the former rollout is forgotten, except for the assignments. Then its Job, polls,
- * bundles and clusters are **followed**. The commit is first **applied**, then **confirmed** (ready-rule.ts).
+ * Updates the memory from the view. Call it after every change of the GitRepo's objects (one or a batch), and before
+ * `evaluateRollout`. Costs O(changed objects).
+ * A rollout **begins** when its key changes: the previous rollout is dropped, except for the assignments. Then its Job, polls,
+ * bundles and clusters are tracked. The commit is first **applied**, then **confirmed** (ready-rule.ts).
  */
 export function updateMemory(memory: RolloutMemory, view: GitRepoView, now: number): void {
   const { gitRepo } = view;
@@ -68,7 +67,7 @@ export function updateMemory(memory: RolloutMemory, view: GitRepoView, now: numb
 }
 
 /**
- * Records a poll of an otherwise unchanged GitRepo. Returns true if the commit is already applied, confirmed and wanted, so that
+ * Records a poll of an otherwise unchanged GitRepo. Returns true if the commit is already applied, confirmed and desired, so that
  * no new verdict is needed. Such polls are most of an idle process's work.
  */
 export function recordIdlePoll(memory: RolloutMemory, gitRepo: GitRepoRecord): boolean {
@@ -97,7 +96,7 @@ function hasClonedItsCommit(memory: RolloutMemory, gitRepo: GitRepoRecord, now: 
   if (confirmedMs !== Infinity || wasConfirmed) return true;
   if (followed.revision === key?.commit) return hasMetRule || firstAppliedMs !== Infinity;
   if (!isPollingOffOrSlow(gitRepo)) return hasMetRule;
-  // Polls are off or too slow to confirm a commit. If the next commit follows within moments, the Job may have cloned it.
+  // Polls are off or too slow to confirm a commit. If the next commit follows within seconds, the Job may have cloned it.
   const hasHeadMoved = memory.branchHead !== null && memory.branchHead.sha !== key?.commit;
   return now - firstAppliedMs >= webhookDelayMs && !hasHeadMoved;
 }

@@ -14,7 +14,7 @@ export interface Manifest {
 
 const pollMs = 25;
 
-/** Every object of a YAML file. Throws where it is not YAML. */
+/** Every object of a YAML file. Throws if the file is not YAML. */
 export async function readManifests(file: string): Promise<readonly Manifest[]> {
   return parseAllDocuments(await readFile(file, "utf8")).flatMap((document) => {
     if (document.errors.length > 0) throw new Error(`${file}: ${document.errors.map(({ message }) => message).join("; ")}`);
@@ -29,7 +29,7 @@ interface ApiResource {
   readonly namespaced: boolean;
 }
 
-/** Where an object lives, as the server's discovery says. Throws where the server has no such kind. */
+/** An object's API path, according to the server's discovery. Throws if the server has no such kind. */
 async function addressOf(client: ApiClient, { apiVersion, kind, metadata }: Manifest): Promise<string> {
   const root = apiVersion.includes("/") ? `/apis/${apiVersion}` : `/api/${apiVersion}`;
   const { body } = await client.get(root);
@@ -55,7 +55,9 @@ interface CustomResourceDefinition extends Manifest {
   };
 }
 
-/** Applies the CustomResourceDefinitions of the files and waits until every kind can be listed. Throws what the server refuses. */
+/**
+ * Applies the CustomResourceDefinitions of the files and waits until every kind can be listed. Throws if the server rejects one.
+ */
 export async function installCrds(client: ApiClient, files: readonly string[]): Promise<void> {
   const definitions = (await Promise.all(files.map(readManifests))).flat() as CustomResourceDefinition[];
   for (const definition of definitions) {

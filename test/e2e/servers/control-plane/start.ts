@@ -19,7 +19,7 @@ export interface ControlPlane {
   readonly serviceAccountToken: string;
   /** PEM. */
   readonly certificateAuthority: string;
-  /** The text of a kubeconfig file for the administrator, and where it lies. */
+  /** The text and the path of a kubeconfig file for the administrator. */
   readonly kubeconfig: string;
   readonly kubeconfigPath: string;
   /** The text of a kubeconfig file for any token. */
@@ -32,7 +32,7 @@ export interface ControlPlane {
   stop(): Promise<void>;
 }
 
-/** Starting takes some 4 s on two idle cores. */
+/** Starting takes about 4 s on two idle cores. */
 const startMs = 120_000;
 const pollMs = 50;
 const binaries = process.env["KUBEBUILDER_ASSETS"] ?? join(import.meta.dirname, "bin");
@@ -56,7 +56,7 @@ class Program {
     process.once("exit", this.#killAtExit);
   }
 
-  /** Throws where the program has ended by itself. */
+  /** Throws if the program has exited by itself. */
   checkRuns(): void {
     if (this.#child.pid !== undefined && this.#child.exitCode === null && this.#child.signalCode === null) return;
     throw new Error(
@@ -198,7 +198,7 @@ async function compactEtcd(etcdUrl: string): Promise<void> {
   };
   const base64 = (text: string) => Buffer.from(text).toString("base64");
   const { header } = await post("/v3/kv/range", { key: base64("none") });
-  // API servers agree on who compacts by this key, and drop their own snapshots when it moves.
+  // API servers use this key to agree on which of them compacts, and drop their own snapshots when it changes.
   await post("/v3/kv/put", { key: base64("compact_rev_key"), value: base64(header.revision) });
   await post("/v3/kv/compaction", { revision: header.revision, physical: true });
 }

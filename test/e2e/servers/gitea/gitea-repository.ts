@@ -10,7 +10,7 @@ const allBranches = "+refs/heads/*:refs/heads/*";
 
 /** A repository on the real Gitea, and the developer's clone of it. */
 export class GiteaRepository {
-  /** The clone. `push` brings its changes to Gitea. */
+  /** The clone. `push` sends its changes to Gitea. */
   readonly git: GitRepository;
   /** For a GitRepo's `spec.repo`. */
   readonly url: string;
@@ -27,7 +27,7 @@ export class GiteaRepository {
     this.#name = name;
   }
 
-  /** Makes acme/<name>, with one commit on main, and lets Signalman's user write to it. */
+  /** Creates acme/<name>, with one commit on main, and lets Signalman's user write to it. */
   static async create(gitea: RealGitea, name: string, files: Files): Promise<GiteaRepository> {
     await gitea.createRepository(name);
     const repository = new GiteaRepository(gitea, name, await createGitRepository({ now: () => Date.now() }));
@@ -38,7 +38,7 @@ export class GiteaRepository {
     return repository;
   }
 
-  /** A request below the repository, as the developer. */
+  /** Sends a request to a path under the repository, as the developer. */
   async call<Answer>(method: string, path: string, body?: object): Promise<Answer> {
     return await this.#gitea.call(method, `/repos/acme/${this.#name}${path}`, body);
   }
@@ -54,7 +54,9 @@ export class GiteaRepository {
     return (await this.call<{ number: number }>("POST", "/pulls", { head, base, title, body })).number;
   }
 
-  /** Returns the commit that the merge made. Rejects if Gitea refuses, as for a required status that is not green. */
+  /**
+   * Returns the commit that the merge created. Rejects if Gitea blocks the merge, for example if a required status is not green.
+   */
   async merge(number: number, method: MergeMethod | "fast-forward-only" = "merge"): Promise<string> {
     let refusal: unknown = null;
     await until("Gitea has looked for conflicts", async () => {

@@ -12,7 +12,7 @@ const password = "only-for-this-test";
 /** Gitea does not run as root. */
 const nobody = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : null;
 
-/** A real Gitea on loopback, with the organization acme. `GITEA_BIN` names another program than conda-forge's. */
+/** A real Gitea on loopback, with the organization acme. `GITEA_BIN` selects a binary other than conda-forge's. */
 export class RealGitea {
   readonly url: string;
   /** "developer" owns acme. "signalman" has the scopes that the docs name, and "reader" is the same user with fewer. */
@@ -66,7 +66,7 @@ export class RealGitea {
     await until("Gitea answers", async () => (await fetch(`${this.url}/api/healthz`)).ok);
   }
 
-  /** An outage. The data stays. */
+  /** Simulates an outage. The data is kept. */
   async halt(): Promise<void> {
     if (this.#process?.kill("SIGKILL") === true) await once(this.#process, "exit");
     this.#process = null;
@@ -77,14 +77,14 @@ export class RealGitea {
     await rm(this.#folder, { recursive: true, force: true, maxRetries: 3 });
   }
 
-  /** Makes the empty repository acme/<name>. */
+  /** Creates the empty repository acme/<name>. */
   async createRepository(name: string): Promise<void> {
     await this.call("POST", "/orgs/acme/repos", { name, default_branch: "main" });
-    // This hook only refuses pushes to refs/pull/, which no test tries. It costs a third of the time of each push.
+    // This hook only rejects pushes to refs/pull/, which no test tries. It takes a third of the time of each push.
     await rm(join(this.#folder, `data/gitea-repositories/acme/${name.toLowerCase()}.git/hooks/update`));
   }
 
-  /** A request below /api/v1, as the developer. Rejects with the status and Gitea's text unless it succeeds. */
+  /** Sends a request to a path under /api/v1, as the developer. On failure, rejects with the status and Gitea's message. */
   async call<Answer>(
     method: string,
     path: string,

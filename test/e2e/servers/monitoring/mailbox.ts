@@ -9,7 +9,7 @@ export interface Mail {
   readonly lines: readonly string[];
 }
 
-/** As much of an SMTP server as Alertmanager needs, on loopback. */
+/** A minimal SMTP server for Alertmanager, on loopback. */
 export async function startMailbox() {
   const mails: Mail[] = [];
   const sockets = new Set<Socket>();

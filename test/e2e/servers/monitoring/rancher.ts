@@ -3,15 +3,16 @@ import type { Manifest } from "../control-plane/apply.ts";
 import { render } from "../../../repository/deploy/chart/render.ts";
 import { readDocuments } from "../../../repository/docs/markdown.ts";
 
-// What Rancher's monitoring does with Signalman's objects. The facts are those of rancher/ob-team-charts (rancher-monitoring
-// 80.9.1-rancher.19, and the README of rancher-monitoring-dashboards 0.1.3), and of prometheus-operator (pkg/alertmanager/amcfg.go).
+// What Rancher's monitoring does with Signalman's objects. The facts come from rancher/ob-team-charts (rancher-monitoring
+// 80.9.1-rancher.19, and the README of rancher-monitoring-dashboards 0.1.3), and from prometheus-operator
+// (pkg/alertmanager/amcfg.go).
 
-/** The labels by which Prometheus selects rules. Both take every PodMonitor, and look in all namespaces. */
+/** The labels by which Prometheus selects rules. Both versions select every PodMonitor, and watch all namespaces. */
 export const ruleSelectors = { "Rancher 2.15": { release: "kube-prometheus-stack" }, "the older chart": {} };
 
 const guide = readDocuments().find((it) => it.file === "docs/guide/chat-and-paging.md")!;
 
-/** The `--set` values of each Helm command in the guide, in order: the alerts, the start of a trial, and its end. */
+/** The `--set` values of each Helm command in the guide, in order: enable the alerts, start the test alert, and stop it. */
 export const guideCommands = guide.blocks
   .flatMap((it) => it.text.split(/^helm /m).slice(1))
   .map((command) => [...command.matchAll(/--set (\S+)/g)].map((it) => it[1]!));
@@ -34,7 +35,9 @@ export function loadedGroups(set: readonly string[], selector: object, namespace
   return objects.filter(isSelected).flatMap((it) => (it["spec"] as { groups: Group[] }).groups);
 }
 
-/** One alert always fires. The other fires in a namespace that has an alert of the severity info, and no worse one. */
+/**
+ * One alert always fires. The other fires in a namespace that has an alert of the severity info, and none of a higher severity.
+ */
 export const ranchersGroup: Group = {
   name: "rancher",
   rules: [
@@ -104,7 +107,7 @@ export function alertmanagerFile(route: object, smarthost: string): object {
   const byMail = (name: string) => ({ name, email_configs: [{ to: `${name}@example.com`, send_resolved: true }] });
   return {
     global: { smtp_smarthost: smarthost, smtp_from: "fleet@example.com", smtp_require_tls: false },
-    // An inhibiting alert comes one evaluation after the one that it holds back.
+    // An inhibiting alert fires one evaluation after the alert that it inhibits.
     route: { ...route, group_wait: "4s", group_interval: "2s" },
     inhibit_rules: inhibitRules,
     receivers: [{ name: "null" }, byMail("platform"), byMail("on-call")],

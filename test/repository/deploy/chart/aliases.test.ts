@@ -21,7 +21,7 @@ test.each([
   expect(renderWith(`${usual},${own}`)).toEqual(expected);
 });
 
-test("the defaults of an earlier chart yield to the usual names", () => {
+test("the usual names take precedence over the defaults of an earlier chart", () => {
   const usual = "replicaCount=3,podDisruptionBudget.enabled=false";
   expect(renderWith(`${usual},replicas=2,disruptionBudget.enabled=true`)).toEqual(renderWith(usual));
 });
@@ -39,7 +39,7 @@ test.each([`image.tag=v1@sha256:${"cd".repeat(32)}`, `image.repository=app@sha25
   (own) => expect(refusal({ set: [`image.digest=${digest}`, own] })).toContain("Specify the digest only in image.digest."),
 );
 
-test("pull Secrets from several values add up", () => {
+test("pull Secrets from several values are combined", () => {
   const pods = podsOf(renderWith("image.pullSecrets={a},imagePullSecrets={b,a},global.imagePullSecrets={c}"));
   expect(pods["imagePullSecrets"]).toEqual([{ name: "a" }, { name: "b" }, { name: "c" }]);
 });

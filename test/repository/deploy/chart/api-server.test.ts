@@ -9,7 +9,9 @@ import { patienceMs } from "../../../patience.ts";
 import { untouchedFormValues } from "./rancher-form.ts";
 import { beforeUsualValues, chartFolder, extractChart, helm } from "./render.ts";
 
-/** What needs `lookup`, Helm's stored values or admission. No Pod runs here. The first two tests need a cluster without the CRDs. */
+/**
+ * Tests that need `lookup`, Helm's stored values or admission. No Pod runs here. The first two need a cluster without the CRDs.
+ */
 
 const earlier = mkdtempSync(join(tmpdir(), "signalman-earlier-"));
 let controlPlane: ControlPlane;
@@ -91,7 +93,7 @@ test("a first install and its hooks pass a policy that requires a label on every
   await kubectl("wait crd --all --for=condition=Established");
   const hooks = await run(helm, ["get", "hooks", "signalman"]);
   const created = await kubectl("create --namespace=fleet-default --dry-run=server --output=name --filename=-", hooks);
-  // The ClusterNotification, the Notification, and the hook that deletes that.
+  // The ClusterNotification, the Notification, and the hook that deletes the Notification.
   expect(created.split("\n")).toHaveLength(3);
 });
 
@@ -105,7 +107,7 @@ test("Rancher's untouched form gives a new install the recommended settings, and
   expect(await readManifest()).toBe(installed);
 });
 
-test("it does not switch an install that has the old defaults", async () => {
+test("the form does not switch an install that has the old defaults", async () => {
   await deploy(earlier, {});
   const readGeneration = () => kubectl("get deployment signalman --output=jsonpath={.metadata.generation}");
   const generation = await readGeneration();
@@ -115,7 +117,7 @@ test("it does not switch an install that has the old defaults", async () => {
   }
 });
 
-test("the form's default does not take an install back to the old defaults", async () => {
+test("the form's default does not revert an install to the old defaults", async () => {
   await deploy(chartFolder, { recommended: "byApp" });
   await expect(deploy(chartFolder, untouchedFormValues())).rejects.toThrow("Set recommended to its previous value");
 });

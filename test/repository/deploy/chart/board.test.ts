@@ -7,7 +7,7 @@ const inRancher = ["--api-versions=ui.cattle.io/v1/NavLink"];
 const byDefault = render({ flags: inRancher });
 const objects = render({ set: enabled });
 
-test("the board comes on request, with a Deployment and an account of its own, and without an Ingress", () => {
+test("the board is opt-in, has its own Deployment and account, and has no Ingress", () => {
   expect([...objects.keys()].filter((it) => !byDefault.has(it)).toSorted()).toEqual([
     "ClusterRole signalman-board",
     "ClusterRoleBinding signalman-board",
@@ -42,7 +42,7 @@ test("Rancher gets a menu entry: through the service proxy, or to the board's ow
   expect(linkWith("board.url=https://board.example.com")).toHaveProperty("spec.toURL", "https://board.example.com");
 });
 
-test("board.url reaches `run`, and one without a scheme is refused", () => {
+test("board.url is passed to `run`, and one without a scheme is rejected", () => {
   const pods = podsOf(render({ set: ["board.url=https://board.example.com/"] }));
   expect(variablesOf(pods)["SIGNALMAN_BOARD_URL"]).toBe("https://board.example.com/");
   expect(refusal({ set: ["board.url=board.example.com"] })).toMatch(/board[./]url/);
@@ -61,7 +61,7 @@ test.each([
   });
 });
 
-test("networkPolicy.enabled lets the board out where all traffic is denied, and admits nobody", () => {
+test("networkPolicy.enabled allows the board's egress where all traffic is denied, and allows no ingress", () => {
   const policy = render({ set: [...enabled, "networkPolicy.enabled=true"] }).get("NetworkPolicy signalman-board");
   expect(policy?.["spec"]).toEqual({
     podSelector: { matchLabels: { "app.kubernetes.io/name": "signalman-board" } },
@@ -70,14 +70,14 @@ test("networkPolicy.enabled lets the board out where all traffic is denied, and 
   });
 });
 
-test("the policy of `run` does not select the board, because policies add up", () => {
+test("the policy of `run` does not select the board, because policies are additive", () => {
   const policy = render({ set: [...enabled, "networkPolicy.enabled=true"] }).get("NetworkPolicy signalman");
   expect(policy).toHaveProperty("spec.podSelector", {
     matchExpressions: [{ key: "app.kubernetes.io/name", operator: "In", values: ["signalman", "signalman-shard"] }],
   });
 });
 
-test("board.from shuts out all other sources", () => {
+test("board.from blocks all other sources", () => {
   const policy = render({ set: [...enabled, "board.from[0].ipBlock.cidr=10.0.0.0/24"] }).get("NetworkPolicy signalman-board");
   expect(policy?.["spec"]).toEqual({
     podSelector: { matchLabels: { "app.kubernetes.io/name": "signalman-board" } },

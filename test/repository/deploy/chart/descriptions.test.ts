@@ -49,7 +49,7 @@ test("the README documents one name of each pair", () => {
   }
 });
 
-test("helm lint has no remarks", () => {
+test("helm lint reports nothing", () => {
   expect(runHelm("lint", "--strict")).not.toMatch(/\[(INFO|WARNING|ERROR)\]/);
 });
 

@@ -8,7 +8,7 @@ import { podsOf, render, variablesOf } from "./render.ts";
 
 const start = useDoctorStage();
 
-/** The options of a command for Helm that set values, as the shell passes them on. */
+/** The options that set values in a Helm command, as the shell passes them to Helm. */
 function valueOptionsOf(command: string): readonly string[] {
   const [call = []] = paste(command, { env: { IMAGE: "registry.example.com/signalman", TAG: "1.0", PRODUCT: "gitea" } }).calls;
   return call.flatMap((it, index) => (it.startsWith("--set") ? call.slice(index, index + 2) : []));

@@ -38,7 +38,7 @@ test("the chart accepts every value that install.md shows", () => {
   ]);
 });
 
-test("the values for OpenShift leave the user open, and give a path that becomes a Route", () => {
+test("the values for OpenShift leave the user ID unset, and give a path that becomes a Route", () => {
   const objects = render({
     valuesFile: valuesFile("openshift.yaml", markedYaml("openshift")),
     set: ["publicUrl=https://a.example.com"],
@@ -50,7 +50,7 @@ test("the values for OpenShift leave the user open, and give a path that becomes
 test("fleet.yaml: Helm renders the chart with the example's settings, and its Notifications pass `check`", async () => {
   const { defaultNamespace, helm: options } = fleetYaml;
   expect(`${options.repo}:${options.version}`).toBe(`oci://ghcr.io/YOUR-ORG/signalman/charts/signalman:${version}`);
-  // After a wait that has timed out, Fleet takes a revert for what is installed already.
+  // After a wait has timed out, Fleet treats a revert as already installed and does not apply it.
   expect(options.timeoutSeconds).toBeUndefined();
   const path = valuesFile("fleet-values.yaml", stringify(options.values));
   const objects = render({ valuesFile: path, release: options.releaseName, namespace: defaultNamespace });

@@ -15,7 +15,8 @@ import { fleetYaml } from "../fleet-yaml.ts";
 import { untouchedFormValues } from "./rancher-form.ts";
 import { parseObjects, podsOf, render, renderValues, runKustomize } from "./render.ts";
 
-// The chart's own defaults report nothing, and may read every Secret. No way of installing may lead a newcomer to them.
+// With the chart's own defaults, Signalman reports nothing and may read every Secret. No install method may give them to a new
+// user.
 
 type Objects = ReadonlyMap<string, Manifest>;
 

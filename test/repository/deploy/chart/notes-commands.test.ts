@@ -50,7 +50,7 @@ const withoutHost = (entry: object) => ({
   notifications: [{ metadata: metadata("a"), spec: {}, ...entry }],
 });
 
-/** Each place from which text reaches the notes or an error. */
+/** Each input whose text can appear in the notes or in an error. */
 const places: Readonly<Record<string, (text: string) => Parameters<typeof renderNotes>>> = {
   publicUrl: (it) => [{ publicUrl: `https://example.com/${it}`, ingress: { enabled: false } }],
   "publicUrl with an Ingress": (it) => [{ publicUrl: `https://example.com/${encodeURIComponent(it)}` }],
@@ -79,7 +79,7 @@ const forShell = "a'$(marker)'\"`marker`\"; marker *";
 const hostile = [forShell, "a\nmarker\r\u001b[2K\u202e", "--as=admin", "a},image.tag=evil,b={c"];
 
 describe.each(Object.entries(places))("hostile text in %s", (_, inputOf) => {
-  test.each(hostile)("%j becomes no command, option, value or line", async (text) => {
+  test.each(hostile)("%j cannot inject a command, option, value or line", async (text) => {
     const notes = await renderNotes(...inputOf(text));
     // Helm itself rejects a URL with a control character.
     expect(notes).toMatch(/is installed|execution error|unable to parse url/);

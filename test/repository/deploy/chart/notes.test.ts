@@ -7,7 +7,7 @@ import { parse } from "yaml";
 import { root } from "../../docs/markdown.ts";
 import { helm } from "./render.ts";
 
-// `helm template` prints no notes, so a copy of the chart has them as a manifest. What needs a cluster is tested in test/node.
+// `helm template` prints no notes, so a copy of the chart has them as a manifest. Cases that need a cluster are in test/node.
 const chart = mkdtempSync(join(tmpdir(), "signalman-notes-"));
 cpSync(join(root, "deploy/chart"), chart, { recursive: true });
 writeFileSync(join(chart, "templates/notes.yaml"), 'notes: {{ include "signalman/templates/NOTES.txt" . | toJson }}');
@@ -35,7 +35,7 @@ const inside = (namespace: string, spec: object, name = "hook") => ({ metadata: 
 /** Without a cluster, the Secret of a git host is always missing. */
 const onlyWebhooks = (...notifications: object[]) => ({ github: { enabled: false }, notifications });
 
-test("Slack in place of the install's destinations gets a note for both faults", () => {
+test("Slack in place of the install's destinations gets a note for both problems", () => {
   const values = parse(readFileSync(join(import.meta.dirname, "typed/slack.values.yaml"), "utf8")) as object;
   const text = notes(values);
   expect(text).toContain("Signalman will post no commit status and no pull request comment");
@@ -79,7 +79,7 @@ test.each([
   expect(notesAfterRemedy(values)).not.toMatch(/nothing is reported/i);
 });
 
-test("the next commit is promised if a destination gets every GitRepo", () => {
+test("the notes promise to report the next commit if a destination gets every GitRepo", () => {
   expect(notes(onlyWebhooks(everywhere({ destinations: [hook] })))).toContain(promise);
 });
 
@@ -93,7 +93,7 @@ test.each([
   onlyWebhooks(everywhere({ destinations: [hook] }), inside("a", { overrides: "hook", suspend: true }, "quiet")),
   onlyWebhooks(everywhere({ suspend: true, destinations: [hook] }), inside("a", { suspend: false })),
   { ...onlyWebhooks(everywhere({ destinations: [hook] })), repositoryPolicy: ["fleet-default=acme/shop"] },
-])("it is not promised for %j", (values) => {
+])("the notes do not promise this for %j", (values) => {
   expect(notes(values)).toContain("determine which commits are reported");
 });
 
@@ -116,7 +116,7 @@ test.each([
 
 const naming = (urlSecretRef: object) => ({ destinations: [{ name: "hook", webhook: { urlSecretRef } }] });
 
-test("the git host's token is readable without secrets.namespaces, but its neighbour is not", () => {
+test("the git host's token is readable without secrets.namespaces, but another Secret in its namespace is not", () => {
   const values = { gitea: { apiUrl: "https://git.example.com" }, secrets: { namespaces: null } };
   const notifications = [everywhere(naming({ ...reference, namespace: "signalman" }))];
   expect(notes({ ...values, notifications })).toContain(
@@ -137,7 +137,7 @@ test("no command assumes a clone", () => {
   expect(text).not.toMatch(/bin\/signalman|clone|docs\//);
 });
 
-test("a first install without `recommended` is given the value, even if it reports", () => {
+test("a first install without `recommended` is advised to set it, even if it already reports", () => {
   const values = { ...onlyWebhooks(everywhere({ destinations: [hook] })), recommended: undefined };
   const advice = "--set recommended=byApp";
   expect(notes(values)).toContain(advice);

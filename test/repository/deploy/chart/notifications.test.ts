@@ -16,7 +16,7 @@ const spec = { destinations: [{ name: "hook", webhook: { url: "https://example.c
 const metadata = { name: "hook", namespace: "team-a" };
 const entry = { metadata, spec };
 
-test("entries of both kinds stand beside the install's ClusterNotification, which stays whole", () => {
+test("entries of both kinds are installed in addition to the install's ClusterNotification, which is unchanged", () => {
   const entries = [
     entry,
     { metadata: { name: "hook", namespace: "team-b" }, spec },
@@ -32,7 +32,7 @@ test("entries of both kinds stand beside the install's ClusterNotification, whic
     "Notification team-b/deployments",
     "Notification team-b/hook",
   ]);
-  // Null is also what the reused values of an earlier chart have.
+  // The value is also null when the values of an earlier chart are reused.
   expect(objects.get(install)).toEqual(render(options(null)).get(install));
 });
 
@@ -92,6 +92,6 @@ test.each([
   [[{ ...entry, kind: "Secret" }], /notifications.0.kind.*ClusterNotification/],
   [[{ metadata, spec: { destinations: { name: "hook" } } }], /notifications.0.spec.destinations.*array/],
   [{ hook: entry }, /notifications.*array/],
-])("%j is refused", (entries, message) => {
+])("%j is rejected", (entries, message) => {
   expect(refusal(options(entries))).toMatch(message);
 });

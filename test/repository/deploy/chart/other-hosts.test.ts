@@ -10,7 +10,7 @@ import { podsOf, render, variablesOf } from "./render.ts";
 
 const guide = (name: string) => readFileSync(join(root, `docs/guide/${name}.md`), "utf8");
 
-/** The page also has an install for hosts that take no token, in a section of its own. */
+/** The page also has a separate section with an install for hosts that need no token. */
 const sections = guide("other-hosts").split(/^## /m);
 const install = sections.find((it) => it.startsWith("Install\n")) ?? "";
 
@@ -19,7 +19,7 @@ describe.each(["gitea", "gitlab"])("the guide's install for %s", (host) => {
   const set = [...page.matchAll(/--set '?([^\s']+)/g)].map(([, value = ""]) => value);
   const [, secretName, namespace] = /create secret generic (\S+) --namespace (\S+)/.exec(page) ?? [];
 
-  test("makes the ClusterNotification that the first hour waits for, with the guide's Secret", async () => {
+  test("creates the ClusterNotification that first-hour.md waits for, with the guide's Secret", async () => {
     const [, name] = /kubectl wait clusternotification\/(\S+)/.exec(guide("first-hour")) ?? [];
     const notification = render({ set }).get(`ClusterNotification ${name}`);
     const tokenSecretRef = { namespace, name: secretName, key: "token" };
@@ -46,7 +46,7 @@ describe.each(["gitea", "gitlab"])("the guide's install for %s", (host) => {
   });
 });
 
-test("the default install says in the log how to get an App", () => {
+test("the default install logs how to get an App", () => {
   const restartOn = variablesOf(podsOf(render()))["RESTART_ON"] ?? "";
   expect(resolveGitHubAccess(sampleSettings({ restartOn })).warning).toContain("signalman setup");
 });

@@ -22,7 +22,7 @@ function parseObjects(text: string): Record<string, Manifest> {
   return Object.fromEntries(objects.map((it) => [`${it.kind} ${it.metadata.namespace ?? ""}/${it.metadata.name}`, it]));
 }
 
-test.each([...plainManifestFiles(helm)])("%s is what `npm run generate` makes of the chart", (path, text) => {
+test.each([...plainManifestFiles(helm)])("%s matches what `npm run generate` renders from the chart", (path, text) => {
   expect(readFileSync(join(root, path), "utf8")).toBe(text);
 });
 

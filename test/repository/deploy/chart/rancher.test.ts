@@ -54,7 +54,7 @@ test.each([
       { ...within, kinds: ["configmaps"], resourceNames: ["authorities"] },
     ]),
   );
-  // A further volume needs a place in the ResourceSet too.
+  // An additional volume must be added to the ResourceSet too.
   expect(podsOf(objects)["volumes"]).toHaveLength(3);
 });
 
@@ -70,7 +70,7 @@ test.each(questions)("Rancher's form can show the default of $variable", ({ vari
   for (const option of options) expect(render({ flags: [`--set-string=${variable}=${option}`] }).size).toBeGreaterThan(0);
 });
 
-test("the form begins with the recommended settings, and has no other way to turn on statuses", () => {
+test("the form defaults to the recommended settings, and has no other way to turn on statuses", () => {
   const variables = questions.map((it) => it.variable);
   expect(variables[0]).toBe("recommended");
   expect(variables).toEqual(expect.arrayContaining(["clusterNotification.unchanged", "secrets.namespaces"]));
@@ -80,7 +80,7 @@ test("the form begins with the recommended settings, and has no other way to tur
 test("the untouched form of a new install gives the objects of byApp", () => {
   const objects = new Map(render({ flags: [`--set-json=${JSON.stringify(untouchedFormValues())}`] }));
   const recommended = new Map(render({ set: ["recommended=byApp"] }));
-  // The ServiceAccount has an annotation that keeps the decision.
+  // The ServiceAccount has an annotation that records the decision.
   for (const it of [objects, recommended]) it.delete("ServiceAccount signalman");
   expect(objects).toEqual(recommended);
 });

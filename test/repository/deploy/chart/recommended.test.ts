@@ -27,7 +27,7 @@ const releasedDefaults = [
 const recommended = (...set: string[]) => render({ set: ["recommended=true", ...set] });
 
 test.each(["github.enabled=true", "gitea.apiUrl=https://a.example.com,github.enabled=false"])(
-  "with %s, one value stands for seven",
+  "with %s, one value is equivalent to seven separate values",
   (host) => expect(recommended(host)).toEqual(render({ set: [...singleValues, host] })),
 );
 
@@ -50,12 +50,12 @@ test.each([
   expect(render({ set: [...set, "clusterNotification.scope="] })).toEqual(recommended(host));
 });
 
-test("byApp installs what the tests without Helm take for the README's install", () => {
+test("byApp installs what the tests without Helm use as the README's install", () => {
   const { name, spec } = readmeInstall();
   expect(render({ set: ["recommended=byApp"] }).get(`ClusterNotification ${name}`)?.["spec"]).toEqual(spec);
 });
 
-test("byApp reaches a check run, and leaves a scope that is written", () => {
+test("byApp also applies to a check run, and does not change an explicit scope", () => {
   const whole = { name: "whole", github: { commitStatus: { scope: "gitRepo" } } };
   const written = [whole, { name: "check", github: { checkRun: {} } }];
   const flags = [`--set-json=clusterNotification.spec.destinations=${JSON.stringify(written)}`];
@@ -71,7 +71,7 @@ test.each(["byApp", "true"])("%s works with the reused values of a chart that ha
   expect(render({ set: [...set, "clusterNotification.scope=null"] })).toEqual(render({ set }));
 });
 
-test("it uses only labelled Secrets, and binds no role to a group of the system", () => {
+test("it uses only labelled Secrets, and binds no role to a system group", () => {
   const objects = recommended("board.enabled=true");
   expect(podsOf(objects).containers[0].args).toContain("--require-secret-label");
   expect(objects.has("ClusterRole signalman-secrets")).toBe(false);
@@ -79,7 +79,7 @@ test("it uses only labelled Secrets, and binds no role to a group of the system"
   expect(objects.get("RoleBinding signalman-lease-reader")?.["subjects"]).toMatchObject([{ name: "signalman-board" }]);
 });
 
-test.each(releasedDefaults)("%s overrides it, and leaves the rest", (value) => {
+test.each(releasedDefaults)("%s overrides it, and does not change the other settings", (value) => {
   expect(recommended(value)).toEqual(render({ set: [...singleValues, value] }));
   expect(recommended(value)).not.toEqual(recommended());
 });
@@ -93,7 +93,7 @@ test.each([true, false])("with recommended=%s, null empties a list and does not 
   expect([...objects.keys()].filter((it) => /Binding .*signalman-(secrets|lease-reader)/.test(it))).toEqual([]);
 });
 
-test("without a git host it limits the rights, and makes no ClusterNotification", () => {
+test("without a git host it limits the permissions, and creates no ClusterNotification", () => {
   const set = [...singleValues.slice(1), "github.enabled=false"];
   expect(recommended("github.enabled=false")).toEqual(render({ set }));
   expect(render({ set: ["recommended=byApp", "github.enabled=false"] })).toEqual(render({ set }));
@@ -104,4 +104,4 @@ test.each([
   ["clusterNotification.scope=app", /scope.*apps.*gitRepo/],
   ["secrets.namespaces=team-a", /namespaces.*array/],
   ["secrets.requireLabel=no", /requireLabel.*auto.*true, false/],
-])("%s is refused", (value, cause) => expect(refusal({ set: [value] })).toMatch(cause));
+])("%s is rejected", (value, cause) => expect(refusal({ set: [value] })).toMatch(cause));

@@ -7,7 +7,7 @@ import { root } from "../../docs/markdown.ts";
 
 export const helm = findHelm() ?? missing();
 export const chartFolder = join(root, "deploy/chart");
-/** The last release whose chart has only its own names for the usual values. */
+/** The last release whose chart supports only its own names for the conventional Helm values. */
 export const beforeUsualValues = "01ee9dc5";
 
 /** The chart's objects by "Kind name", or by "Kind namespace/name" outside of the release's namespace. */
@@ -15,14 +15,14 @@ export function render(options: RenderOptions = {}): ReadonlyMap<string, Manifes
   return parseObjects(renderChart(helm, options), options.namespace);
 }
 
-/** The same for the chart in `folder`, with values as a file has them. */
+/** Like `render`, for the chart in `folder`, with values in the form of a values file. */
 export function renderValues(values: object, folder = chartFolder): ReadonlyMap<string, Manifest> {
   const args = ["template", "signalman", folder, "--namespace=signalman", "--values=-"];
   return parseObjects(execFileSync(helm, args, { input: JSON.stringify(values), encoding: "utf8", stdio: "pipe" }));
 }
 
 export function runKustomize(folder: string): string {
-  // kubectl is installed where helm is.
+  // kubectl is installed in the same folder as helm.
   const PATH = `${process.env["PATH"] ?? ""}${delimiter}${dirname(helm)}`;
   return execFileSync("kubectl", ["kustomize", folder], { encoding: "utf8", env: { ...process.env, PATH } });
 }

@@ -10,13 +10,13 @@ mkdirSync(join(parent, "charts"));
 cpSync(chartFolder, join(parent, "charts/signalman"), { recursive: true });
 const dependencies = [{ name: "signalman", version: "*", alias: "notifier", condition: "notifier.enabled" }];
 writeFileSync(join(parent, "Chart.yaml"), JSON.stringify({ apiVersion: "v2", name: "platform", version: "1.0.0", dependencies }));
-// `helm template` prints no notes, so the subchart has them as a manifest.
+// `helm template` prints no notes, so the subchart renders them as a manifest.
 writeFileSync(
   join(parent, "charts/signalman/templates/notes.yaml"),
   '{ kind: Notes, metadata: { name: notes }, text: {{ include (print .Template.BasePath "/NOTES.txt") . | toJson }} }',
 );
 
-test("with an alias and the parent's globals, it has the same objects as alone", () => {
+test("with an alias and the parent's globals, it has the same objects as the standalone chart", () => {
   const values = { recommended: "byApp", replicaCount: 3, commonLabels: { team: "a" }, podSecurityContext: { runAsUser: null } };
   const global = { domain: "example.com", image: { tag: "other" }, labels: ["a"] };
   const objects = new Map(renderValues({ notifier: { ...values, enabled: true }, global }, parent));
@@ -27,7 +27,7 @@ test("with an alias and the parent's globals, it has the same objects as alone",
   expect(objects).toEqual(expected);
 });
 
-test("the parent can leave it out", () => {
+test("the parent can disable it", () => {
   expect(renderValues({ notifier: { enabled: false } }, parent).size).toBe(0);
 });
 
@@ -43,7 +43,7 @@ test("the parent's registry and pull Secrets reach all Pods", () => {
   }
 });
 
-test("each value in the notes' commands has the alias before it", () => {
+test("each value in the notes' commands is prefixed with the alias", () => {
   const spec = { destinations: [{ name: "a", webhook: { urlSecretRef: { name: "a", key: "url" } } }] };
   const valueSets = [
     { replicaCount: 0, board: { enabled: true } },
@@ -58,6 +58,6 @@ test("each value in the notes' commands has the alias before it", () => {
   );
 });
 
-test("so has the remedy of an error", () => {
+test("the value in an error's remedy is also prefixed with the alias", () => {
   expect(() => renderValues({ notifier: { replicas: 3, replicaCount: 4 } }, parent)).toThrow("--set notifier.replicas=2");
 });

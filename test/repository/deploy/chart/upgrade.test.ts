@@ -9,7 +9,7 @@ const earlier = mkdtempSync(join(tmpdir(), "signalman-earlier-"));
 const reusing = mkdtempSync(join(tmpdir(), "signalman-reusing-"));
 afterAll(() => [earlier, reusing].forEach((it) => rmSync(it, { recursive: true })));
 
-// The version, the CRDs and the rules change with the program, so both charts get today's.
+// The version, the CRDs and the rules change with the program, so both charts get the current ones.
 extractChart(beforeUsualValues, earlier);
 for (const it of ["Chart.yaml", "files"]) cpSync(join(chartFolder, it), join(earlier, it), { recursive: true });
 // `--reuse-values` replaces the chart's defaults with those of the installed chart.
@@ -51,7 +51,7 @@ test.each<[string, object]>([
   expect(renderValues(values, reusing)).toEqual(before);
 });
 
-test("null still removes what was a default", () => {
+test("null still removes a previous default", () => {
   const values = { replicas: null, podSecurityContext: null, disruptionBudget: { enabled: null }, image: { pullSecrets: null } };
   expect(renderValues(values)).toEqual(renderValues(values, earlier));
 });

@@ -28,12 +28,12 @@ describe("labels and annotations", () => {
   });
   const common = { labels: { team: "platform", cost: "12345678" }, annotations: { note: "a: b\n# c" } };
 
-  test.each([...plain])("%s gets the common ones, and keeps all else", (key, before) => {
+  test.each([...plain])("%s gets the common ones, and is otherwise unchanged", (key, before) => {
     expect(objects.get(key)?.metadata).toMatchObject(common);
     expect(objects.get(key)).toMatchObject(before);
   });
 
-  test.each(deployments)("the Pods of %s get theirs, and the selector stays", (name) => {
+  test.each(deployments)("the Pods of %s get theirs, and the selector is unchanged", (name) => {
     const selector = selectorOf(name);
     const deployment = objects.get(`Deployment ${name}`);
     expect(deployment).toHaveProperty("spec.selector", selector);
@@ -47,7 +47,7 @@ describe("labels and annotations", () => {
     expect(objects.get(`ServiceAccount ${name}`)).toHaveProperty("metadata.annotations.role", "reader");
   });
 
-  test("numbers and booleans from --set become text", () => {
+  test("numbers and booleans from --set become strings", () => {
     const deployment = render({ set: ["commonLabels.a=1", "podLabels.b=false", "podLabels.c=0"] }).get("Deployment signalman");
     expect(deployment).toMatchObject({ spec: { template: { metadata: { labels: { a: "1", b: "false", c: "0" } } } } });
   });
@@ -71,7 +71,7 @@ describe("the settings of Pods", () => {
   };
   const objects = renderValues({ ...everything, ...values });
 
-  test.each(deployments)("%s gets them all, over the secure defaults", (name) => {
+  test.each(deployments)("%s gets them all, merged over the secure defaults", (name) => {
     const pods = podsOf(objects, name);
     const [container] = pods.containers;
     expect(pods["affinity"]).toEqual(values.affinity);
@@ -103,12 +103,12 @@ describe("the settings of Pods", () => {
     expect(JSON.stringify(pods)).not.toContain("signalman-github-app");
   });
 
-  test("a backup has the Secrets and ConfigMaps that they name", () => {
+  test("a backup includes the Secrets and ConfigMaps that the settings reference", () => {
     const selectors = objects.get("ResourceSet signalman")?.["resourceSelectors"] as { resourceNames?: string[] }[];
     expect(selectors.flatMap((it) => it.resourceNames)).toEqual(expect.arrayContaining(["vault", "files"]));
   });
 
-  test("volumes work without any of the chart's own", () => {
+  test("extra volumes work if the chart has no volumes of its own", () => {
     const pods = podsOf(renderValues({ ...values, extraEnv: [], github: { enabled: false } }));
     expect([pods["volumes"], pods.containers[0].volumeMounts]).toEqual([values.extraVolumes, values.extraVolumeMounts]);
   });
@@ -127,7 +127,7 @@ test("crds.install=false leaves out only the CRDs", () => {
   expect([...renderValues({ ...everything, crds: { install: false } })]).toEqual(others);
 });
 
-test("values of other charts are accepted if they ask for what this chart does", () => {
+test("values from other charts are accepted if they match this chart's behavior", () => {
   const values = {
     nameOverride: "",
     fullnameOverride: "signalman",

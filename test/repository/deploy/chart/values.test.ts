@@ -30,7 +30,7 @@ describe("what is installed", () => {
     expect(podsOf(byDefault).containers[0].args).toEqual(["run", "--no-app"]);
   });
 
-  test("the Lease of each shard may be read, by the groups that are named", () => {
+  test("the listed groups may read the Lease of each shard", () => {
     const objects = render({ set: ["shards={eu}", "leaseReaderGroups={developers}"] });
     expect(objects.get("Role signalman-lease-reader")?.["rules"]).toEqual([
       {
@@ -102,7 +102,7 @@ describe("the settings of `run`", () => {
     expect([isRequired([]), isRequired(["secrets.requireLabel=true"])]).toEqual([false, true]);
   });
 
-  test("name the failing apps only if the operator asks for their alerts", () => {
+  test("include metrics for failing apps only if the operator enables app alerts", () => {
     const namesApps = (set: string[]) => podsOf(render({ set })).containers[0].args.includes("--app-metrics");
     expect([[], ["alerts.enabled=true", "recommended=byApp"], ["appAlerts.enabled=true"]].map(namesApps)).toEqual([
       false,
@@ -154,7 +154,7 @@ describe("the settings of `run`", () => {
     expect(none.containers[0].args).toEqual(["run", "--no-app"]);
   });
 
-  test("with a public URL it answers GitHub's webhooks, and a shard does not", () => {
+  test("with a public URL it serves GitHub's webhooks, and a shard does not", () => {
     const objects = render({ set: ["publicUrl=https://hooks.example.com", "shards={eu}"] });
     const { args } = podsOf(objects).containers[0];
     expect(args).toEqual(["run"]);
@@ -166,7 +166,7 @@ describe("the settings of `run`", () => {
     expect(variablesOf(shard)).toMatchObject({ SIGNALMAN_SHARD_ID: "eu" });
   });
 
-  test("certificate authorities of a ConfigMap", () => {
+  test("include certificate authorities from a ConfigMap", () => {
     const pods = podsOf(render({ set: ["certificateAuthorities.configMapName=company", "certificateAuthorities.key=root.pem"] }));
     expect(variablesOf(pods)).toMatchObject({ NODE_EXTRA_CA_CERTS: "/etc/signalman/authorities/root.pem" });
     expect(pods.containers[0].volumeMounts).toContainEqual({
@@ -235,7 +235,7 @@ test("each shard's Deployment has its own selector", () => {
   ]);
 });
 
-describe("invalid values are refused with a remedy", () => {
+describe("invalid values are rejected with a remedy", () => {
   const refused: readonly (readonly [string, readonly string[], RegExp])[] = [
     ["a misspelt value", ["imgae.tag=1"], /imgae.* not allowed/],
     ["a misspelt nested value", ["github.secretname=app"], /github.*secretname.* not allowed/],

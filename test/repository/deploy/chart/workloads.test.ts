@@ -31,7 +31,7 @@ test.each([
   [{ kubeconfigSecretName: "a" }, "no workspace"],
   [{ workspaces, rancherTokenSecretName: "a" }, "Set workloads.rancherUrl"],
   [{ workspaces, rancherUrl, rancherTokenSecretName: "a", kubeconfigSecretName: "a" }, "Set only one"],
-])("%j is refused", (workloads, remedy) => {
+])("%j is rejected", (workloads, remedy) => {
   expect(refusal(withWorkloads(workloads))).toContain(remedy);
 });
 

@@ -39,7 +39,7 @@ describe("a restart changes no count and no deadline", () => {
   });
 });
 
-describe.each([false, true])("a failure from before the commit (restart: %s)", (restarts) => {
+describe.each([false, true])("a pre-existing failure (restart: %s)", (restarts) => {
   const broken = (ms: number) => {
     const fleet = new JudgedFleet(2);
     fleet.push("second", ["c0"]);
@@ -74,7 +74,7 @@ describe.each([false, true])("a failure from before the commit (restart: %s)", (
     expect([failure?.clusters[0]?.cluster, failure?.standingSinceMs]).toEqual([name, undefined]);
   });
 
-  test("a Job that fails as before is not the commit's, one that fails otherwise is", () => {
+  test("a Job that fails with the same error is not blamed on the commit, but one with another error is", () => {
     const fleet = new JudgedFleet(1);
     const causes = ["line 3", "line 3", "line 4"].map((cause, index) => {
       if (restarts) fleet.restart();
@@ -111,7 +111,7 @@ describe("maxOffline", () => {
     expect(fleet.pass(minuteMs)).toMatchObject({ phase, clusters: { ready: 10 - offline, offline } });
   });
 
-  test("a change that was left out is not the next commit's, and a failure at the return is new", () => {
+  test("a skipped change does not count for the next commit, and a failure when the cluster returns is new", () => {
     const fleet = away(1, 1);
     fleet.push("second", fleet.clusters);
     fleet.pass(minuteMs);
@@ -123,7 +123,7 @@ describe("maxOffline", () => {
     expect([phase, failure?.standingSinceMs]).toEqual(["failed", undefined]);
   });
 
-  test("a cluster that failed and then went offline is not left out", () => {
+  test("a cluster that failed and then went offline is not skipped", () => {
     const fleet = away(1, 0);
     fleet.push("second", fleet.clusters);
     fleet.fail("c0");
@@ -138,7 +138,7 @@ describe("maxOffline", () => {
   });
 });
 
-test("a new attempt at a commit does not forget what the commit changed", () => {
+test("a new attempt at a commit keeps the record of what the commit changed", () => {
   const fleet = new JudgedFleet(2);
   fleet.push("second", ["c0"]);
   fleet.pass(1_000);
@@ -146,7 +146,7 @@ test("a new attempt at a commit does not forget what the commit changed", () => 
   expect(fleet.pass(minuteMs)).toMatchObject({ phase: "ready", key: { generation: 2 }, changed: true });
 });
 
-test("a new revision does not inherit the change of the commit that ran, though it begins as an attempt at that one", () => {
+test("a new revision does not inherit the running commit's change, although it starts as an attempt at that commit", () => {
   const fleet = new JudgedFleet(2);
   fleet.editGitRepo({ observedGeneration: 1 });
   fleet.pass(100);
@@ -166,7 +166,7 @@ test.each([
   expect(fleet.pass(10_000).phase).toBe(phase);
 });
 
-test("what a Job with the old commit's name wrote is the new revision's change, also if it is seen late", () => {
+test("what a Job named after the old commit wrote is the new revision's change, even if it is seen late", () => {
   const fleet = new JudgedFleet(2);
   fleet.editGitRepo({ observedGeneration: 1 });
   fleet.pass(100);

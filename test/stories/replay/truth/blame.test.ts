@@ -26,13 +26,13 @@ function blameAfter(fleet: JudgedFleet, ms: number) {
   return { phase, standingSinceMs, causeCommit, beganLater, hasOpenChange };
 }
 
-describe.each([false, true])("whose failure it is (restarts: %s)", (restarts) => {
+describe.each([false, true])("which change is blamed for a failure (restarts: %s)", (restarts) => {
   const wait = (fleet: JudgedFleet, ms: number) => {
     fleet.pass(ms);
     if (restarts) fleet.restart();
     fleet.tick(0);
   };
-  /** "second" runs well, and then crash-loops for two minutes. */
+  /** "second" is healthy at first, and then crash-loops for two minutes. */
   const crashed = () => {
     const fleet = new JudgedFleet(2);
     fleet.push("second", ["c0"]);
@@ -43,14 +43,14 @@ describe.each([false, true])("whose failure it is (restarts: %s)", (restarts) =>
     return { fleet, ofSecond };
   };
 
-  test("a commit that leaves it alone names the change that had run", () => {
+  test("a commit that does not touch the bundle names the change that was running", () => {
     const { fleet, ofSecond } = crashed();
     fleet.push("third");
     wait(fleet, minuteMs);
     expect(blameAfter(fleet, deadlineMs)).toEqual(ofSecond);
   });
 
-  test("changes of the same bundle that mend nothing have their full deadline, and no blame", () => {
+  test("changes of the same bundle that fix nothing get their full deadline, and are not blamed", () => {
     const { fleet, ofSecond } = crashed();
     for (const name of ["third", "fourth"]) {
       fleet.push(name, ["c0"]);
@@ -125,7 +125,7 @@ describe.each([false, true])("whose failure it is (restarts: %s)", (restarts) =>
     expect(blameAfter(fleet, deadlineMs)).toMatchObject({ phase: "failed", causeCommit });
   });
 
-  test.each([[[]], [["c1"]]])("trouble that begins after a commit that changed %j", (changed) => {
+  test.each([[[]], [["c1"]]])("a problem that begins after a commit that changed %j", (changed) => {
     const fleet = new JudgedFleet(2);
     for (const [name, clusters] of Object.entries({ second: ["c0"], third: [], fourth: changed })) {
       fleet.push(name, clusters);
@@ -137,7 +137,7 @@ describe.each([false, true])("whose failure it is (restarts: %s)", (restarts) =>
     expect(blameAfter(fleet, deadlineMs)).toEqual({ phase: "failed", ...(changed.length === 0 && cleared) });
   });
 
-  test("a commit that ran at first sight is not known to be the cause", () => {
+  test("a commit that was already running when first seen is not known to be the cause", () => {
     const fleet = new JudgedFleet(1);
     fleet.push("second");
     wait(fleet, minuteMs);

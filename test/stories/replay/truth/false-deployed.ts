@@ -25,8 +25,8 @@ interface Shown {
 }
 
 /**
- * A Markdown table: in how many recordings would Fleet's `Ready`, and Signalman's rule, announce a commit that does not run? Both
- * get the same recordings, the same holds and the same ground truth. Neither asks GitHub.
+ * A Markdown table: in how many recordings would Fleet's `Ready`, and Signalman's rule, announce a commit that is not running?
+ * Both get the same recordings, hold times and ground truth. Neither queries GitHub.
  */
 export async function falseDeployedTable(): Promise<string> {
   const recordings = await Promise.all((await readJudgeables()).map(withFleetsWord));

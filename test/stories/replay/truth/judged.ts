@@ -12,7 +12,7 @@ import { RecordedTruth } from "../recorded-truth.ts";
 
 const folder = resolve(import.meta.dirname, "../../../recordings");
 
-/** A recording as changes of records, with the truth beside it: read once, judged many times. */
+/** A recording as changes of records, with its ground truth. It is read once and evaluated many times. */
 export interface Judgeable {
   readonly name: string;
   readonly startedMs: number;
@@ -49,7 +49,7 @@ export interface Seen {
   readonly rollout: Rollout;
 }
 
-/** Judges a recording at each of its changes, and at each moment at which the verdict may change by itself, to an hour after its end. */
+/** Evaluates a recording at each of its changes, and whenever time alone may change the verdict, until an hour after its end. */
 export function judged(
   recording: Judgeable,
   { settleMs, rule }: { settleMs: number; rule?: ReadyRule },

@@ -9,7 +9,7 @@ const fails: Partial<GitRepoRecord> = {
   gitPolling: { status: "False", reason: "Error", message: errorOf("authentication required") },
 };
 
-/** Polls fail for so long, then they succeed again. */
+/** Polls fail for the given time, and then succeed again. */
 function reported(
   minutes: number,
   { on = events, restarts = false }: { on?: readonly (typeof events)[number][]; restarts?: boolean } = {},

@@ -52,7 +52,7 @@ function without(part: Part, name: string): ReadyRule {
  * For each clause: how many recordings have more false verdicts without it, and the first of them. The settle time is off, so that every
  * window shows. "none" means that the other clauses cover it in all recordings.
  */
-describe("each part of the rule, left out", () => {
+describe("each part of the rule, omitted", () => {
   const clauses = (Object.keys(readyRule) as Part[]).flatMap((part) =>
     Object.keys(readyRule[part]).map((name) => [part, name] as const),
   );

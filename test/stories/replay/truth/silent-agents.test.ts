@@ -16,7 +16,10 @@ const immutable: Partial<BundleDeploymentRecord> = {
   deployed: conditionOf("False", "field is immutable"),
 };
 
-/** c1 failed at "broken". Its fix is pushed `absentMs` after its agent went away; then the agent is back, and does what `after` says. */
+/**
+ * c1 failed at "broken". The fix is pushed `absentMs` after its agent went offline. The agent then returns, and behaves as
+ * `after` specifies.
+ */
 function fixed({ absentMs, restarts = false, after }: { absentMs: number; restarts?: boolean; after: "works" | "fails again" }) {
   const story = new ShopStory({ events });
   story.push("broken");
@@ -44,7 +47,7 @@ describe("an error from before the fix was distributed", () => {
     ["for some minutes", { absentMs: 8 * minuteMs }],
     ["for hours", { absentMs: 5 * hourMs }],
     ["over a restart", { absentMs: 5 * hourMs, restarts: true }],
-  ])("does not count against the fix if the agent is away %s", (_, away) => {
+  ])("does not count against the fix if the agent is offline %s", (_, away) => {
     expect(fixed({ ...away, after: "works" })).toEqual([...failed, "GitRepoReady fix"]);
   });
 

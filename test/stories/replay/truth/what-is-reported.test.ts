@@ -47,7 +47,7 @@ test("a commit that was already deployed is not reported, even if one of its pol
   });
 });
 
-test("a commit is deployed if every cluster says so, regardless of Fleet's partition counts", () => {
+test("a commit is deployed if every cluster reports that, regardless of Fleet's partition counts", () => {
   const told = (counts: Partial<BundleRecord>) => {
     const story = new ShopStory();
     story.push("second");
@@ -62,7 +62,7 @@ test("a commit is deployed if every cluster says so, regardless of Fleet's parti
   expect(counts.map(told)).toEqual(counts.map(() => ["GitRepoReady second"]));
 });
 
-test("a Job's failure ends when it is fixed, even if Signalman did not see the fix", () => {
+test("a Job's failure is resolved when it is fixed, even if Signalman did not see the fix", () => {
   const told = (isSeen: boolean) => {
     const story = new ShopStory();
     story.shown = { gitJobStatus: "Failed", stalled };
@@ -97,11 +97,11 @@ interface CrashLoop {
   readonly illMs: number;
   readonly wellMs: number;
   readonly events: readonly EventType[];
-  /** In which turn Signalman restarts, while it is down. */
+  /** The iteration in which Signalman restarts, while the app is down. */
   readonly restartsIn?: number;
 }
 
-test("a crash loop is reported once as failed, and as deployed when it ends", () => {
+test("a crash loop is reported once as failed, and as deployed when it recovers", () => {
   const told = ({ times, illMs, wellMs, events, restartsIn }: CrashLoop) => {
     const story = new ShopStory({ events });
     story.push("second");
@@ -227,7 +227,7 @@ test("a removed GitRepo is reported, however its Notification selects it and its
   }
 });
 
-test("while Fleet refuses a commit, the previous commit is not reported again, even after a restart", () => {
+test("while Fleet rejects a commit, the previous commit is not reported again, even after a restart", () => {
   const told = (restarts: boolean) => {
     const story = new ShopStory({ events: ["GitRepoDeploying", "GitRepoFailed"] });
     story.shown = { pollingCommit: story.commit("second"), accepted: conditionOf("False", "secret not found") };
