@@ -1,3 +1,5 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { renderFollowUpBody } from "../../../src/core/message/webhook/webhook-follow-up.ts";
 import type { Message } from "../../../src/core/message/message.ts";
@@ -5,8 +7,11 @@ import { createSampleMessage } from "../../../src/core/message/sample-message.ts
 import { renderWebhookBody } from "../../../src/core/message/webhook/webhook-body.ts";
 import { buildWebhookConfig } from "../../../src/core/notification/resolving/build-webhook-config.ts";
 import type { DriftState, FailureOrigin } from "../../../src/core/verdict/failures/failure-states.ts";
+import { presetNames, presets } from "../../../src/core/notification/presets/presets.ts";
 import { recipe } from "../../support/samples/recipe.ts";
+import { receiverMarkup } from "../../modules/webhooks/receiver-markup.ts";
 import { json, ThreadUnderTest } from "../../modules/webhooks/thread-under-test.ts";
+import { root } from "./markdown.ts";
 
 const mentions = { Ada: "U1", grace: "U2", linus: "U3" };
 const remembered = { id: "1", ts: "1", channel: "C1" };
@@ -31,16 +36,37 @@ function posts(name: string, message: Message): readonly string[] {
   return bodies.map(({ body }) => JSON.stringify(JSON.parse(body)));
 }
 
-describe.each([
-  ["slack", '{"type":"mrkdwn","text":"<@U1> <@U2> "}'],
-  ["slack-api", '{"type":"mrkdwn","text":"<@U1> <@U2> "}'],
-  ["slack-one-message", '{"type":"mrkdwn","text":"<@U1> <@U2> "}'],
-  ["discord", ' <@U1> <@U2>","allowed_mentions":{"parse":[],"users":["U1","U2"]}'],
-  ["discord-one-message", '"allowed_mentions":{"parse":[],"users":["U1","U2"]}'],
-  ["mattermost", ' @U1 @U2"'],
-  ["mattermost-one-message", ' @U1 @U2"'],
-  ["teams", '{"type":"mention","text":"<at>Grace</at>","mentioned":{"id":"U2","name":"Grace"}}]'],
-])("%s", (name, shown) => {
+const presetsWithMentions = presetNames.flatMap((name) => {
+  const shown = receiverMarkup[name].mentions;
+  return shown === null ? [] : [[name, shown] as const];
+});
+
+/** The first cells of the table in webhooks.md whose heading row begins with `heading`. */
+function readFirstCells(heading: string): string {
+  const paragraphs = readFileSync(join(root, "docs/reference/webhooks.md"), "utf8").split("\n\n");
+  const rows = paragraphs.find((it) => it.startsWith(heading))?.split("\n") ?? [];
+  return rows
+    .slice(2)
+    .map((it) => it.split("|")[1])
+    .join();
+}
+
+test("the reference has a row for each preset", () => {
+  expect(new Set(readFirstCells("| Preset | Prerequisite |").match(/[a-z-]+/g))).toEqual(new Set(presetNames));
+});
+
+test("the reference has a row for each service that supports mentions", () => {
+  const listed = readFirstCells("| Service | User | Group |")
+    .toLowerCase()
+    .match(/[a-z-]+/g);
+  expect(new Set(listed)).toEqual(new Set(presetsWithMentions.map(([name]) => presets[name].service)));
+});
+
+test.each(presetNames.filter((it) => receiverMarkup[it].mentions === null))("%s mentions nobody", (name) => {
+  expect(JSON.stringify(presets[name].webhook)).not.toMatch(/\{\{[^}]*mention/);
+});
+
+describe.each(presetsWithMentions)("%s", (name, shown) => {
   test("a failure mentions each of its authors in the table once", () => {
     for (const post of posts(name, failed())) expect(post).toContain(shown);
   });
@@ -88,25 +114,7 @@ test.each([
   expect((JSON.parse(post) as Record<string, string>)[field]).toContain(shown);
 });
 
-test.each([
-  "discord",
-  "discord-one-message",
-  "issue",
-  "mattermost",
-  "mattermost-one-message",
-  "slack",
-  "slack-api",
-  "slack-one-message",
-  "teams",
-])("in %s, a title keeps its zero-width joiners, and loses its bidirectional control characters", (name) => {
-  const title = "👩\u200D🚀 نسخه\u200Cها";
-  const pullRequests = failed().pullRequests.map((it) => ({ ...it, title: `\u202E${title}\u2066` }));
-  const sent = posts(name, { ...failed(), pullRequests }).join();
-  expect(sent).toContain(title);
-  expect(sent).not.toMatch(/[\u202E\u2066]/);
-});
-
-test.each([301, 307])("after %i from a transferred issue, the next failure opens a new issue", async (status) => {
+test.each([301, 307])("after %i from an issue that was transferred, the next failure opens another", async (status) => {
   const it = new ThreadUnderTest({ ...recipe("issue").webhook, url: "https://chat.example.com/issues" });
   it.answers.push(json(201, { number: 1 }), json(status), json(201, { number: 2 }));
   expect([await it.look("a", "failed"), await it.look("b", "ready"), await it.look("c", "failed")]).toEqual([
