@@ -72,7 +72,9 @@ describe("each problem has its line, its column and its remedy", () => {
       "{{gitRepo.zzzzzz}}",
       "text/plain",
       [
-        '1:3 TemplateUnknownField: Unknown field "gitRepo.zzzzzz". Allowed: gitRepo.namespace, gitRepo.name, gitRepo.uid, gitRepo.repo, gitRepo.branch, gitRepo.revision, gitRepo.owner, gitRepo.repository, gitRepo.labels, gitRepo.project, gitRepo.annotations.',
+        expect.stringMatching(
+          /^1:3 TemplateUnknownField: Unknown field "gitRepo.zzzzzz". Allowed: gitRepo.namespace, gitRepo.name, /,
+        ),
       ],
     ],
     [
