@@ -46,7 +46,7 @@ export function buildHostConfig(destination: HostSpecs): HostConfig {
   return config;
 }
 
-/** The field under a host that gives this configuration. */
+/** The field under a host that selects this kind, such as "deployment" for the type "environment" on GitLab. */
 export function getKindField(host: HostName, { type }: HostConfig): string {
-  return Object.entries(hosts[host].kinds).find(([, kind]) => kind.config({} as never).type === type)?.[0] ?? type;
+  return Object.entries(hosts[host].kinds).find(([, kind]) => kind.type === type)?.[0] ?? type;
 }

@@ -22,7 +22,7 @@ export interface HostDefinition {
   readonly getUrls: (apiUrl: string) => HostUrls;
 }
 
-interface OfferedKind extends Pick<HostKind<z.ZodType, HostConfig>, "schema" | "onByDefault"> {
+interface OfferedKind extends Pick<HostKind<z.ZodType, HostConfig>, "type" | "schema" | "onByDefault"> {
   readonly config: (spec: never) => HostConfig;
 }
 

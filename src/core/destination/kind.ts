@@ -6,6 +6,8 @@ import type { DestinationTraits } from "./destination-traits.ts";
 
 /** One kind of destination on a git host: its fields in a Notification, its defaults and its behaviour. */
 export interface HostKind<Schema extends z.ZodType, Config extends { readonly type: string }> {
+  /** The stored name. A host may offer the kind under another field: GitLab's `deployment` has the type "environment". */
+  readonly type: Config["type"];
   /** The fields under `<host>.<kind>`. */
   readonly schema: Schema;
   /** Fills in every default. */

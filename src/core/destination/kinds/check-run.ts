@@ -25,6 +25,7 @@ const schema = z
   .describe("Creates a check run on the deployed commit, listing clusters and errors. Requires a GitHub App.");
 
 export const checkRun: HostKind<typeof schema, CheckRunConfig> = {
+  type: "checkRun",
   schema,
   config: ({ detailsUrl = "", scope }) => ({ type: "checkRun", detailsUrl, ...(scope === "apps" && { scope }) }),
   onByDefault: markEvents,

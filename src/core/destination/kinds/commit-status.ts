@@ -89,6 +89,7 @@ const schema = z
   .describe("Sets a commit status on the deployed commit.");
 
 export const commitStatus: HostKind<typeof schema, CommitStatusConfig> = {
+  type: "commitStatus",
   schema,
   config: ({ context = "", description = "", group = "gitRepo", pullRequestHeads = true, targetUrl = "", ...spec }) => {
     const healthyForMs = parseDuration(spec.healthyFor ?? "");

@@ -44,6 +44,7 @@ const schema = z
   .describe("Creates a GitHub deployment for each rollout and updates its status. Does not auto-merge or wait for checks.");
 
 export const deployment: HostKind<typeof schema, DeploymentConfig> = {
+  type: "deployment",
   schema,
   config: ({ environment = "", environmentUrl = "", logUrl = "", production = null, transient = false }) => {
     return { type: "deployment", environment, environmentUrl, logUrl, production, transient };

@@ -34,6 +34,7 @@ const schema = z
  * two streams cannot share an environment.
  */
 export const environment: HostKind<typeof schema, EnvironmentConfig> = {
+  type: "environment",
   schema,
   config: ({ environment = "" }) => ({ type: "environment", environment }),
   onByDefault: hostEvents,

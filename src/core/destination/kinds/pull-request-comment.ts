@@ -65,6 +65,7 @@ const schema = z
   .describe("Posts one comment on each pull request in a rollout, and updates it as the state changes.");
 
 export const pullRequestComment: HostKind<typeof schema, PullRequestCommentConfig> = {
+  type: "pullRequestComment",
   schema,
   config: ({ body = "", ...options }) => ({ type: "pullRequestComment", body, ...options }),
   onByDefault: hostEvents,

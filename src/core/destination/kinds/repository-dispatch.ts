@@ -26,6 +26,7 @@ const schema = z
   .describe("Triggers GitHub Actions workflows in the repository. `github.event.client_payload` contains the event.");
 
 export const repositoryDispatch: HostKind<typeof schema, RepositoryDispatchConfig> = {
+  type: "repositoryDispatch",
   schema,
   config: ({ eventType = "fleet" }) => ({ type: "repositoryDispatch", eventType }),
   onByDefault: markEvents.filter((it) => it !== "GitRepoDeploying"),
