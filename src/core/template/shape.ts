@@ -1,11 +1,6 @@
 import { z } from "zod";
-import {
-  commentDataSchema,
-  filterDataSchema,
-  statusContextSchema,
-  streamDataSchema,
-  templateContextSchema,
-} from "../event-schema/event-data.ts";
+import { commentDataSchema } from "../event-schema/comment-data.ts";
+import { filterDataSchema, statusContextSchema, streamDataSchema, templateContextSchema } from "../event-schema/event-data.ts";
 
 /** The static type of a value, with enough detail to check the field names that follow it. */
 export type ValueShape =

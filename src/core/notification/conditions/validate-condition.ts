@@ -1,4 +1,5 @@
-import { checkCondition, type ConditionVariables } from "./check-condition.ts";
+import { checkCondition } from "./check-condition.ts";
+import type { ConditionVariables } from "./condition-variables.ts";
 import type { FieldError } from "../../fields/shared-schemas.ts";
 import type { ExpectedResult } from "./expected-results.ts";
 

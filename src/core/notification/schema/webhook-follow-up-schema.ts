@@ -3,7 +3,7 @@ import { followUpScopes, methodHasBody, type WebhookMethod, webhookMethods } fro
 import { type CelRule, addValidation, type FieldError, createMapSchema, createTextSchema } from "../../fields/shared-schemas.ts";
 import { webhookPathSchema } from "../../fields/url-schema.ts";
 import { limits } from "../../limits.ts";
-import { answerVariables, responseVariables } from "../conditions/check-condition.ts";
+import { answerVariables, responseVariables } from "../conditions/condition-variables.ts";
 import { validateCondition } from "../conditions/validate-condition.ts";
 import { expectedResults } from "../conditions/expected-results.ts";
 

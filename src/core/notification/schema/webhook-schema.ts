@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { limits } from "../../limits.ts";
-import { answerVariables } from "../conditions/check-condition.ts";
+import { answerVariables } from "../conditions/condition-variables.ts";
 import { validateCondition } from "../conditions/validate-condition.ts";
 import { quotePrintable } from "../../fields/format-value.ts";
 import { presetNames } from "../presets/presets.ts";
