@@ -67,15 +67,17 @@ export function applyNotificationChanges(state: CoreState, now: number, isComple
     isWorkspace: (it: string) => workspaces.has(it),
   };
   notifications.resolution = resolveRules(valid, { ...access, ruleCache }, invalid);
-  const tenants = gitCaches.tenants.join();
+  const tenantsBefore = gitCaches.tenants.join();
   updateGitAccounts(state, { valid, changed: [...edited.keys()].flatMap((it) => known.get(it)?.notification ?? []) }, now);
-  const [before, after] = [previousResolution.levels, notifications.resolution.levels];
+  const before = previousResolution.levels;
+  const after = notifications.resolution.levels;
   const changed = findDifferences(new Set(before.all), new Set(after.all));
   // A new namespace, a final gate and an account also affect GitRepos that the Notification does not select: the first two
   // reserve contexts, and an account reads the git history.
   const affectsAllGitRepos = (it: Notification) => getFinalNames(it.spec).size > 0 || hasGitAccount(it);
-  const hasOtherNamespaces = findDifferences(before.namespaces, after.namespaces).some((it) => !workspaces.has(it));
-  if (hasOtherNamespaces || tenants !== gitCaches.tenants.join() || changed.some(affectsAllGitRepos)) invalidateAllRules(state);
+  const haveNamespacesChanged = findDifferences(before.namespaces, after.namespaces).some((it) => !workspaces.has(it));
+  const haveTenantsChanged = tenantsBefore !== gitCaches.tenants.join();
+  if (haveNamespacesChanged || haveTenantsChanged || changed.some(affectsAllGitRepos)) invalidateAllRules(state);
   else invalidateSelectedRules(state, changed);
   unparkEdited(state, now);
   edited.clear();
@@ -124,10 +126,11 @@ function invalidateSelectedRules(state: CoreState, levels: readonly Notification
     toEvaluate.add(uid);
   }
   for (const repository of new Set([...selected, ...elsewhere].map((it) => parseRepositoryKey(it.repo)))) {
-    const [before, after] = [notifications.contextOwners.get(repository), findContextOwners(state, repository)];
+    const before = notifications.contextOwners.get(repository);
+    const after = findContextOwners(state, repository);
     notifications.contextOwners.set(repository, after);
-    if (before?.size !== 0 || after.size > 0)
-      for (const { uid } of state.gitRepos.findByRepository(repository)) toEvaluate.add(uid);
+    const mayBeContested = before === undefined || before.size > 0 || after.size > 0;
+    if (mayBeContested) for (const { uid } of state.gitRepos.findByRepository(repository)) toEvaluate.add(uid);
   }
   // A Notification with the same name as a ClusterNotification shows the ClusterNotification's problems, even for GitRepos that
   // it does not select.

@@ -35,7 +35,8 @@ interface Claim extends ContextOwner {
  * only contested contexts, usually none.
  */
 export function findContextOwners(state: CoreState, repository: string): ContextOwners {
-  const [own, elsewhere] = [state.gitRepos.findByRepository(repository), state.gitReposElsewhere.findByRepository(repository)];
+  const own = state.gitRepos.findByRepository(repository);
+  const elsewhere = state.gitReposElsewhere.findByRepository(repository);
   const winners = new Map<string, ContextOwner>();
   if (own.length + elsewhere.length < 2) return winners;
   const all = [...listClaims(state, own, { isElsewhere: false }), ...listClaims(state, elsewhere, { isElsewhere: true })];
@@ -89,9 +90,16 @@ function selectWinner(state: CoreState, claims: readonly Claim[]): Claim | undef
  */
 function rankClaim(state: CoreState, claim: Claim): number {
   const isPlatform = isPlatformNamespace(claim.gitRepo.namespace);
-  const possession = claim.isElsewhere ? 2 : hasWritten(state, claim) ? 3 : 0;
-  if (!isGateRule(claim.rule)) return isPlatform ? possession : 0;
-  return (isPlatform ? 8 : 0) + (claim.rule.isFinal ? 4 : 0) + Math.max(possession, 1);
+  const usage = rankUsage(state, claim);
+  if (!isGateRule(claim.rule)) return isPlatform ? usage : 0;
+  // Each weight exceeds the sum of those after it. Even an unused gate ranks above a tenant's ordinary status.
+  return (isPlatform ? 8 : 0) + (claim.rule.isFinal ? 4 : 0) + Math.max(usage, 1);
+}
+
+/** 3 if the rule uses the name, 2 if it may be using it in another shard, and 0 if it does not. */
+function rankUsage(state: CoreState, claim: Claim): number {
+  if (claim.isElsewhere) return 2;
+  return hasWritten(state, claim) ? 3 : 0;
 }
 
 /** True if the rule's stream uses the name, and has not lost it. */

@@ -30,9 +30,9 @@ export function selectGitAccounts(
   const platformReaders = readers.filter((it) => !isTenantAccount(it.account, it.namespace));
   const accounts = new Map<string, HostAccount>();
   for (const { account } of [...own, ...platformReaders]) {
-    if (account === null || accounts.has(getAccountKey(account)) || getAccountUrls(account)?.hosts.has(repository.host) === false)
-      continue;
-    accounts.set(getAccountKey(account), account);
+    if (account === null || accounts.has(getAccountKey(account))) continue;
+    const isForOtherServer = getAccountUrls(account)?.hosts.has(repository.host) === false;
+    if (!isForOtherServer) accounts.set(getAccountKey(account), account);
   }
   return [...accounts.values()].slice(0, accountsQueriedMax);
 }
@@ -47,15 +47,15 @@ export function updateGitAccounts(
   now: number,
 ): void {
   const { gitCaches } = state;
-  const named = valid.flatMap(listSecretNamespaces).filter((it) => !isPlatformNamespace(it));
-  gitCaches.setIsolatedTenants(new Set([...named, ...findClosingTenants(state, new Set(named))]));
-  const hasPlatformAccount = valid.some((it) => isOfPlatform(it) && hasGitAccount(it));
+  const tenantsWithAccount = valid.flatMap(listSecretNamespaces).filter((it) => !isPlatformNamespace(it));
+  gitCaches.setIsolatedTenants(new Set([...tenantsWithAccount, ...findClosingTenants(state, new Set(tenantsWithAccount))]));
+  const hasPlatformAccount = valid.some((it) => belongsToPlatform(it) && hasGitAccount(it));
   gitCaches.get("").setHostFilter(hasPlatformAccount ? () => true : state.canQueryGitHost);
   // The account may be able to read a repository that no other account could.
-  const readers = changed
+  const caches = changed
     .filter(hasGitAccount)
-    .map((it) => (isOfPlatform(it) ? gitCaches : gitCaches.get(it.identity.namespace)));
-  for (const it of new Set(readers)) it.retryFailed(now);
+    .map((it) => (belongsToPlatform(it) ? gitCaches : gitCaches.get(it.identity.namespace)));
+  for (const it of new Set(caches)) it.retryFailed(now);
 }
 
 export function hasGitAccount(notification: Notification): boolean {
@@ -63,14 +63,14 @@ export function hasGitAccount(notification: Notification): boolean {
 }
 
 /** The tenants that no longer configure an account, but may need their `GitCache` to close the marks of a previous account. */
-function findClosingTenants({ gitCaches, delivery }: CoreState, named: ReadonlySet<string>): readonly string[] {
-  const previous = gitCaches.tenants.filter((it) => !named.has(it));
+function findClosingTenants({ gitCaches, delivery }: CoreState, tenantsWithAccount: ReadonlySet<string>): readonly string[] {
+  const previous = gitCaches.tenants.filter((it) => !tenantsWithAccount.has(it));
   return previous.filter((tenant) =>
     [...delivery.streams.values()].some((it) => it.identity.gitRepoNamespace === tenant && isTenantAccount(it.account, tenant)),
   );
 }
 
-function isOfPlatform({ identity }: Notification): boolean {
+function belongsToPlatform({ identity }: Notification): boolean {
   return identity.kind === "ClusterNotification" || isPlatformNamespace(identity.namespace);
 }
 

@@ -15,10 +15,12 @@ import { hasOutstandingReport } from "./stuck-reports.ts";
 
 interface ReportInput {
   readonly known: KnownNotification;
+  /** The streams whose errors the status may show (`listShowingNotifications`). */
   readonly shown: readonly StreamState[];
+  /** The streams that the status counts. They include the `shown` ones. */
   readonly counted: readonly StreamState[];
   /** The problem that would make the Notification's next message fail. */
-  readonly foreseen: PreflightFailure | null;
+  readonly predicted: PreflightFailure | null;
   /** The warnings about a selector or a target that matches nothing. */
   readonly unmatched: readonly Problem[];
 }
@@ -37,16 +39,14 @@ export function createReportBuilder(state: CoreState): (input: ReportInput) => N
 
 type Problems = Record<"problems" | "warnings", readonly Problem[]>;
 
-/** Of the `counted` streams, only the `shown` ones may expose their errors (`listShowingNotifications`). */
+interface ReportFindings extends Problems, Pick<FailureSources, "undecidedStreams"> {
+  readonly references: readonly string[];
+}
+
 function buildReport(
   state: CoreState,
-  { known, shown, counted, foreseen }: ReportInput,
-  {
-    problems,
-    warnings,
-    undecidedStreams,
-    references,
-  }: Problems & Pick<FailureSources, "undecidedStreams"> & { readonly references: readonly string[] },
+  { known, shown, counted, predicted }: ReportInput,
+  { problems, warnings, undecidedStreams, references }: ReportFindings,
 ): NotificationReport {
   const isFailing = (it: StreamState) => getReportedFailure(state.delivery, it) !== "";
   const failing = shown.filter(isFailing);
@@ -62,7 +62,7 @@ function buildReport(
     isRejected: lastValid === null,
     ...(lastValid !== null && { lastValid }),
     ...(hasFallback && { fallback: { problems: problems.slice(known.problems.length).slice(0, limits.problemsMax) } }),
-    failing: findWorstFailure(state, { failing, undecidedStreams, foreseen }) ?? describeBadReferences(references),
+    failing: findWorstFailure(state, { failing, undecidedStreams, predicted }) ?? describeBadReferences(references),
     streams: {
       total: counted.length,
       pending: counted.filter(hasOutstandingReport).length,
@@ -120,7 +120,7 @@ export function countInvalidNotifications({ notifications, isSynced }: CoreState
   ]);
 }
 
-interface FailureSources extends Pick<ReportInput, "foreseen"> {
+interface FailureSources extends Pick<ReportInput, "predicted"> {
   readonly failing: readonly StreamState[];
   readonly undecidedStreams: readonly Pick<StreamState, "identity" | "conditionError">[];
 }
@@ -128,7 +128,7 @@ interface FailureSources extends Pick<ReportInput, "foreseen"> {
 /** The worst reason why messages are not sent. Reasons that only a person can fix come first. */
 function findWorstFailure(
   state: CoreState,
-  { failing, undecidedStreams, foreseen }: FailureSources,
+  { failing, undecidedStreams, predicted }: FailureSources,
 ): NotificationReport["failing"] {
   const { delivery } = state;
   const describe = (stream: StreamState, reason: string) => {
@@ -137,10 +137,10 @@ function findWorstFailure(
   };
   // A failure that the preflight predicted is already reported. A different text for it would cause a second event.
   const parked = failing.find(
-    (it) => hasPendingMessages(it) && it.head.phase === "parked" && !foreseen?.reasons.has(it.lastError),
+    (it) => hasPendingMessages(it) && it.head.phase === "parked" && !predicted?.reasons.has(it.lastError),
   );
   if (parked !== undefined) return { code: parked.head.parkedFor, message: describe(parked, parked.lastError) };
-  if (foreseen !== null) return { code: foreseen.code, message: truncate(foreseen.message, limits.conditionMessageMax) };
+  if (predicted !== null) return { code: predicted.code, message: truncate(predicted.message, limits.conditionMessageMax) };
   const undecided = [...failing, ...undecidedStreams].find((it) => it.conditionError !== "");
   if (undecided !== undefined) {
     const message = `The when expression of destination "${undecided.identity.destination}" failed for ${describeStreamSubject(state, undecided)}: ${undecided.conditionError}.`;

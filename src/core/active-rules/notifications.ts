@@ -33,8 +33,10 @@ export function resolveGitRepoRules(state: CoreState, gitRepo: GitRepoRecord): r
   const own = state.notifications.resolution.getRules(gitRepo);
   const { rules, problems: lost } = removeLostContexts(state, gitRepo, own.rules);
   const unmuted = gitRepo.suspended ? rules.filter((it) => !isMutedFor(it, gitRepo)) : [];
-  const attempts = unmuted.map((it) => buildFinalMuteProblem(it, gitRepo, findLowestOverride(state, it.notification, gitRepo)));
-  const problems = [...own.problems, ...lost, ...attempts].filter((it) => isProblemRelevant(state, gitRepo, it));
+  const muteProblems = unmuted.map((it) =>
+    buildFinalMuteProblem(it, gitRepo, findLowestOverride(state, it.notification, gitRepo)),
+  );
+  const problems = [...own.problems, ...lost, ...muteProblems].filter((it) => isProblemRelevant(state, gitRepo, it));
   recordConflicts(state, gitRepo.uid, routeProblems(state, gitRepo, problems));
   return rules;
 }
@@ -65,16 +67,16 @@ export function reportNotifications(state: CoreState, now: number): CoreEffect[]
   const buildReport = createReportBuilder(state);
   let remaining = limits.firstReportsMax;
   for (const [key, known] of state.notifications.known) {
-    const foreseen = preflight?.failures.get(key) ?? null;
+    const predicted = preflight?.failures.get(key) ?? null;
     // The result of the check will trigger another report.
-    if (foreseen === "unchecked") continue;
+    if (predicted === "unchecked") continue;
     if (known.notification !== null && takeFirstVisit(state, known.notification)) remaining -= 1;
     if (remaining < 0) {
       scheduleStatusReport(state, now, limits.firstReportsPauseMs);
       break;
     }
     const unmatched = (known.notification && findUnmatched?.(known.notification)) ?? [];
-    const report = buildReport({ known, shown: shown(known.identity), counted: counted(known.identity), foreseen, unmatched });
+    const report = buildReport({ known, shown: shown(known.identity), counted: counted(known.identity), predicted, unmatched });
     const text = JSON.stringify(report);
     if (text === known.reported) continue;
     known.reported = text;

@@ -45,11 +45,8 @@ export function recordAlertedReceivers(state: CoreState, effects: readonly CoreE
       // An alert with several keys has one consecutive resolve for each key.
       if (note.kind === "delivered" && !isResolveMessage(stream.queue[0])) clearAlertedReceivers(stream);
     } else if (isFailureMessage(note.message)) {
-      recordReceiver(
-        state.delivery,
-        { stream, rule: note.rule, secretsHash: note.kind === "delivered" ? note.secretsHash : undefined },
-        now,
-      );
+      const secretsHash = note.kind === "delivered" ? note.secretsHash : undefined;
+      recordReceiver(state.delivery, { stream, rule: note.rule, secretsHash }, now);
       // The stream has lost its rule while the failure was in flight.
       if (stream.orphanedFor === "unreported") state.checksAllForOrphans = true;
     }
@@ -78,10 +75,8 @@ export function backfillAlertedReceivers({ delivery }: CoreState, now: number): 
     const isIncomplete = (it: AlertedReceiver) =>
       (it.pager ?? it.isMessageOnly ?? it.target) === undefined && isSameValue(it.overrides, current.overrides);
     if (alerted !== undefined && (current.pager === undefined || !alerted.some(isIncomplete))) continue;
-    clearAlertedReceivers(
-      stream,
-      alerted?.filter((it) => !isIncomplete(it)),
-    );
+    const complete = alerted?.filter((it) => !isIncomplete(it));
+    clearAlertedReceivers(stream, complete);
     recordReceiver(delivery, { stream, rule }, now);
   }
 }
@@ -107,8 +102,10 @@ function recordReceiver(delivery: DeliveryState, { stream, rule, secretsHash }: 
 function copyResolves(state: CoreState, part: HeadMessage, now: number): void {
   const { stream, rule } = part;
   const currentLevels = getReceiverLevelsKey(buildAlertedReceiver(rule, stream.identity));
-  const [kept, served]: [AlertedReceiver[], Rule[]] = [[], []];
+  const kept: AlertedReceiver[] = [];
+  const served: Rule[] = [];
   for (const receiver of stream.alerted ?? []) {
+    // The same Notifications configure both receivers, so any difference comes from an edit.
     const isEdited = getReceiverLevelsKey(receiver) === currentLevels;
     const previous = isEdited && receiver.isMessageOnly === true ? rule : rebuildPreviousRule(state, stream, receiver);
     if (previous === undefined || isSameReceiver(previous.config, rule.config)) kept.push(receiver);
@@ -124,12 +121,8 @@ function copyResolves(state: CoreState, part: HeadMessage, now: number): void {
 
 /** True if the destination has a new URL but the same Secret, which may now hold the new receiver's token. */
 function hasMovedSecret({ config: previous }: Rule, { config: current }: Rule): boolean {
-  if (
-    !isWebhook(previous) ||
-    !isWebhook(current) ||
-    isSameValue(previous.urlSecret ?? previous.url, current.urlSecret ?? current.url)
-  )
-    return false;
+  if (!isWebhook(previous) || !isWebhook(current)) return false;
+  if (isSameValue(previous.urlSecret ?? previous.url, current.urlSecret ?? current.url)) return false;
   const listCredentials = (webhook: typeof previous) => listNeededSecrets({ key: "", webhook: { ...webhook, urlSecret: null } });
   return listCredentials(previous).some((one) => listCredentials(current).some((other) => isSameValue(one, other)));
 }
@@ -157,8 +150,9 @@ function enqueueCopies(state: DeliveryState, copy: ResolveCopy, now: number): vo
 
 /** If a new version fixes the failure, a receiver that subscribes only to recoveries gets AppRecovered. */
 function selectResolveEvent({ events }: Rule, { event }: Message): Message["event"] | undefined {
+  if (events.has(event)) return event;
   const isFix = event === "AppDeployed" || event === "AppRolledBack";
-  return [event, ...(isFix ? (["AppRecovered"] as const) : [])].find((it) => events.has(it));
+  return isFix && events.has("AppRecovered") ? "AppRecovered" : undefined;
 }
 
 function openCleanupStream(state: DeliveryState, { stream, rule, receiver }: ResolveCopy, now: number): StreamState {

@@ -49,9 +49,10 @@ function listReportedStages(state: CoreState, own: Notification, gitRepos: reado
   return gitRepos.flatMap((gitRepo) => {
     const { namespace, uid } = gitRepo;
     const rule = state.notifications.resolution.getRules(gitRepo).rules.find((it) => it.notification.name === getFamilyName(own));
-    const seen = rule && state.inventory.view(uid);
-    if (rule === undefined || !seen) return [];
-    const view = addAppNames(state, seen);
+    if (rule === undefined) return [];
+    const unnamedView = state.inventory.view(uid);
+    if (unnamedView === null) return [];
+    const view = addAppNames(state, unnamedView);
     const stages = getStageResolver(state, view, rule.targets).listAll();
     return {
       namespace,

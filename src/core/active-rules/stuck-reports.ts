@@ -91,7 +91,8 @@ function findWait(state: CoreState, stream: StreamState, now: number): Wait | nu
   const sinceMs = Math.min(awaitsGitSinceMs, isOnHost(rule.config) ? awaitsDetailsSinceMs : Infinity);
   if (sinceMs <= now && now < sinceMs + maxWaitMs) {
     const error = getGitError(state, stream);
-    const reason = `waiting for ${isOnHost(rule.config) ? getHostTitle(rule.account) : "the git host"}'s commit history${error === undefined ? "" : `; last error: ${error}`}`;
+    const host = isOnHost(rule.config) ? getHostTitle(rule.account) : "the git host";
+    const reason = `waiting for ${host}'s commit history${error === undefined ? "" : `; last error: ${error}`}`;
     return { cause: "history", reason, sinceMs };
   }
   if (staleCommit === "" || orphanedFor !== "") return null;

@@ -32,7 +32,7 @@ export interface DestinationTraits {
   readonly skipsUnchanged?: true;
   /**
    * The destination keeps a record of the rollouts. So it is also sent what runs when a GitRepo is first seen, the gate's time,
-   * and the end of each target. It ignores a repeated message, so an acknowledgement need not be stored soon.
+   * and the removal of each target. It ignores a repeated message, so an acknowledgement need not be stored soon.
    */
   readonly keepsRollouts?: true;
 }

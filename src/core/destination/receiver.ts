@@ -2,7 +2,8 @@ import { type DestinationConfig, isWebhook } from "./kinds.ts";
 import { findTemplatesUsing } from "./templates-reading.ts";
 
 /** Caches, because these values are needed for each queued message and for each offline cluster. */
-const [addresses, pagers] = [new WeakMap<DestinationConfig, string>(), new WeakMap<DestinationConfig, boolean>()];
+const addresses = new WeakMap<DestinationConfig, string>();
+const pagers = new WeakMap<DestinationConfig, boolean>();
 
 /** A string that distinguishes two receivers. A pager has one URL for all its services, and a key for each. */
 export function getReceiverAddress(config: DestinationConfig): string {

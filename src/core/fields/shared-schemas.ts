@@ -99,10 +99,9 @@ export function createSetSchema<S extends z.ZodType>(item: S, { max }: { max: nu
     validate: (values) => {
       const seen = new Set<unknown>();
       return values.flatMap((value, index): FieldError[] => {
-        if (!seen.has(value)) {
-          seen.add(value);
-          return [];
-        }
+        const isDuplicate = seen.has(value);
+        seen.add(value);
+        if (!isDuplicate) return [];
         const message = `${quotePrintable(String(value))} appears twice. Remove the duplicate.`;
         return [{ code: "DuplicateValue", path: [index], message }];
       });

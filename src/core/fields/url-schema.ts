@@ -80,7 +80,8 @@ function validatePath(value: string): FieldError | null {
     const message = "A follow-up is always sent to the host of the webhook URL. Specify only the path, such as /api/chat.update.";
     return { code: "InvalidUrl", message };
   }
-  if (!/^(?:[^?]*\/)?(?:\.|%2e){1,2}(?:[/?]|$)/i.test(value.replaceAll(templateTags, "x"))) return null;
+  const hasDotSegment = /^(?:[^?]*\/)?(?:\.|%2e){1,2}(?:[/?]|$)/i.test(value.replaceAll(templateTags, "x"));
+  if (!hasDotSegment) return null;
   return {
     code: "InvalidUrl",
     message: 'The path segments "." and ".." are not allowed. Specify the full path, starting with "/".',

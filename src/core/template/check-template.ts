@@ -72,7 +72,9 @@ class Checker {
     if (shape?.kind === "object") {
       const text = formatExpression(node.value);
       const [first] = listFieldNames(shape);
-      const hint = `Use one of its fields (${first === undefined ? "" : `${text === "." ? "" : `${text}.`}${first}, …`}), or use {{json ${text}}}.`;
+      const prefix = text === "." ? "" : `${text}.`;
+      const example = first === undefined ? "" : `${prefix}${first}, …`;
+      const hint = `Use one of its fields (${example}), or use {{json ${text}}}.`;
       this.add("TemplateType", node.position, `"${text}" is an object, which cannot be printed. ${hint}`);
     }
     const rawError = node.raw ? checkRawOutput(this.#escaping) : null;

@@ -185,7 +185,7 @@ function enterContext(scope: Scope, context: unknown): Scope {
   return { ...scope, contexts: [context, ...levels] };
 }
 
-/** As `==`, by which Handlebars compares contexts, but without calling the data's own `toString` or `unwrapSettled`. */
+/** As `==`, by which Handlebars compares contexts, but without calling the data's own `toString` or `valueOf`. */
 function isLooselyEqual(a: unknown, b: unknown): boolean {
   const isObject = (value: unknown) => typeof value === "object" && value !== null;
   const primitive = (value: unknown, other: unknown) =>

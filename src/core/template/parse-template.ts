@@ -64,13 +64,13 @@ function buildTooDeepProblem(position: TextPosition): TemplateProblem {
 }
 
 /**
- * Finds the position at which the nesting is too deep for the parser. Counts open blocks, links of else chains (treated as open
+ * Finds the position at which the nesting is too deep for the parser. Counts open blocks, branches of else chains (treated as open
  * to the end) and the brackets of one tag. An estimate is enough, so tags are recognised by their first characters, even in
  * comments.
  */
 function findOpenBlocksOverflow(source: string): TextPosition | null {
   let blocks = 0;
-  let links = 0;
+  let elseBranches = 0;
   let brackets = 0;
   for (const token of source.matchAll(/\{\{~?([#^/]|else\s)?|[()]/g)) {
     const [text, tag] = token;
@@ -78,8 +78,8 @@ function findOpenBlocksOverflow(source: string): TextPosition | null {
     else brackets = 0;
     if (tag === "/") blocks = Math.max(0, blocks - 1);
     else if (tag === "#" || tag === "^") blocks += 1;
-    else if (tag !== undefined) links += 1;
-    if (Math.max(blocks, links, brackets) > templateOpenBlocksMax) return getTextPosition(source, token.index);
+    else if (tag !== undefined) elseBranches += 1;
+    if (Math.max(blocks, elseBranches, brackets) > templateOpenBlocksMax) return getTextPosition(source, token.index);
   }
   return null;
 }

@@ -31,10 +31,10 @@ export function runPreflight(state: CoreState, preflight: Preflight): void {
   preflight.secrets.setNeeds(uses.flatMap((it) => it.need ?? []));
   const shown = uses.flatMap(({ use, need }) => {
     const failure = predictFailure(state, { use, need }, preflight.secrets);
-    return failure === null ? [] : use.shownBy.map((it) => ({ key: getNotificationKey(it), fault: failure }));
+    return failure === null ? [] : use.shownBy.map((it) => ({ key: getNotificationKey(it), failure }));
   });
   const byKey = Map.groupBy(shown, (it) => it.key);
-  preflight.failures = new Map([...byKey].map(([key, all]) => [key, summarizeFailures(all.map((it) => it.fault))]));
+  preflight.failures = new Map([...byKey].map(([key, all]) => [key, summarizeFailures(all.map((it) => it.failure))]));
 }
 
 function predictFailure(

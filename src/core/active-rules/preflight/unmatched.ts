@@ -66,15 +66,17 @@ function describeNothingSelected(own: Notification, visible: readonly GitRepoRec
     const remedy = "Apply it in the namespace of your GitRepos, such as fleet-default.";
     return problem([], `a Notification applies only to its own namespace, and ${identity.namespace} has no GitRepos. ${remedy}`);
   }
-  const named = hasHints ? visible.filter((it) => mayDisclose(own, it.namespace)) : [];
-  const names = [...new Set(named.filter((it) => getSourceKind(it.name) === "GitRepo").map((it) => it.name))].sort();
+  const disclosed = hasHints ? visible.filter((it) => mayDisclose(own, it.namespace)) : [];
+  const names = [...new Set(disclosed.filter((it) => getSourceKind(it.name) === "GitRepo").map((it) => it.name))].sort();
   const suggestion = (spec.gitRepos?.names ?? [])
     .flatMap((it) => findClosestMatch(it, names) ?? [])
     .find((it) => !spec.gitRepos?.names?.includes(it));
   const hints = [
     ...(suggestion === undefined ? [] : [`Did you mean ${quotePrintable(suggestion)}?`]),
     ...(names.length === 0 ? [] : [`Existing GitRepos: ${formatNameList(names, 0, namesShownMax)}.`]),
-    ...(names.length === 0 && named.length > 0 && spec.helmOps === undefined ? ['To select HelmOps, add "helmOps: {}".'] : []),
+    ...(names.length === 0 && disclosed.length > 0 && spec.helmOps === undefined
+      ? ['To select HelmOps, add "helmOps: {}".']
+      : []),
   ];
   return problem(["spec", "gitRepos"], ["nothing matches spec.gitRepos.", ...hints].join(" "));
 }
@@ -100,13 +102,13 @@ function findEmptyTargets(
   // A BundleNamespaceMapping lets a GitRepo deploy to the clusters of another namespace.
   const deployedClusters = listDeployedClusters(state, selected);
   if (localClusters.length + deployedClusters.length === 0) return [];
-  const named = localClusters.filter((it) => mayDisclose(own, it.namespace));
+  const disclosed = localClusters.filter((it) => mayDisclose(own, it.namespace));
   return unmatched
     .filter((it) => !hasMatch(it.match, deployedClusters))
     .map(({ name, match, index }) => ({
       code: "EmptyTarget",
       path: ["spec", "targets", index, "match"],
-      message: `The target ${quotePrintable(name)} matches no cluster. ${formatTargetHint(match, named)}Fix its match field, or remove the target.`,
+      message: `The target ${quotePrintable(name)} matches no cluster. ${formatTargetHint(match, disclosed)}Fix its match field, or remove the target.`,
     }));
 }
 
@@ -123,13 +125,8 @@ function formatTargetHint(
   { clusterName, clusterGroup, clusterSelector }: ClusterMatch,
   clusters: readonly ClusterRecord[],
 ): string {
-  const suggestion =
-    clusterName === undefined
-      ? null
-      : findClosestMatch(
-          clusterName,
-          clusters.map((it) => it.displayName),
-        );
+  const displayNames = clusters.map((it) => it.displayName);
+  const suggestion = clusterName === undefined ? null : findClosestMatch(clusterName, displayNames);
   const labels = Object.keys(clusterSelector?.matchLabels ?? {}).flatMap((key) => {
     const values = [...new Set(clusters.flatMap((it) => (Object.hasOwn(it.labels, key) ? (it.labels[key] ?? []) : [])))].sort();
     return values.length === 0

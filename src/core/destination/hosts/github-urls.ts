@@ -15,7 +15,8 @@ export function getGitHubUrlsByHost(host: string): HostUrls {
 export function getGitHubUrlsByApi(apiUrl: string): HostUrls {
   const { protocol, host, hostname } = new URL(apiUrl);
   if (cloudHost.test(hostname)) return getGitHubUrlsByHost(hostname);
-  const [webHost, webHostname] = [host, hostname].map((it) => it.replace(/^api\./, "")) as [string, string];
+  const webHost = host.replace(/^api\./, "");
+  const webHostname = hostname.replace(/^api\./, "");
   return { apiUrl, webUrl: `${protocol}//${webHost}`, hosts: new Set([hostname, webHostname]) };
 }
 

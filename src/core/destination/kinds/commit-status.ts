@@ -111,7 +111,7 @@ export const commitStatus: HostKind<typeof schema, CommitStatusConfig> = {
 export function dependsOnGitRepoName(context: string): boolean {
   const [one, other] = ["a", "b"].map((name) => {
     const gitRepo = { namespace: "n", name, branch: "", revision: "" };
-    return renderContext({ ...commitStatus.config({ context }) }, { gitRepo, target: "t" });
+    return renderContext(commitStatus.config({ context }), { gitRepo, target: "t" });
   });
   return one !== other;
 }

@@ -6,8 +6,8 @@ import { estimatePatternSize } from "./pattern-size.ts";
 const conditionStepsMax = 50_000;
 
 /** Measured costs of the slower operations. One step takes at most about 1 µs. */
-const stepsOfPattern = 25;
-const stepsOfPatternState = 50;
+const patternSteps = 25;
+const patternStateSteps = 50;
 const charactersPerStep = 64;
 
 /**
@@ -55,7 +55,7 @@ export class ConditionMeter {
     this.charge((1 + text.length / charactersPerStep) * (1 + pattern.length / charactersPerStep));
     let matcher = this.#patterns.get(pattern);
     if (matcher === undefined) {
-      this.charge(estimatePatternSize(pattern) * stepsOfPattern);
+      this.charge(estimatePatternSize(pattern) * patternSteps);
       matcher = this.#compile(pattern);
       this.#patterns.set(pattern, matcher);
     }
@@ -73,7 +73,7 @@ export class ConditionMeter {
     const resolveEmptyWidth = dfa.resolveEmptyWidth.bind(dfa);
     dfa.stateLimit = Infinity;
     dfa.getState = (positions) => {
-      this.charge(stepsOfPatternState + positions.length);
+      this.charge(patternStateSteps + positions.length);
       return getState(positions);
     };
     dfa.resolveEmptyWidth = (positions, context) => {

@@ -15,7 +15,7 @@ export interface FilteredDestination {
   /** All events for which the filter was written. Other stages or levels may have more than `events`. */
   readonly intended: readonly EventType[];
   /** The filter of a follow-up is meant to reject some events, and it is also evaluated for recoveries. */
-  readonly isOfFollowUp?: true;
+  readonly isFollowUp?: true;
 }
 
 /** Warns if the filter is false for all of these events. */
@@ -79,24 +79,28 @@ const recoveryEvents = new Set<EventType>(["AppRecovered", "BundleRemoved"]);
 
 /** Maps each effect of the absent field to the affected events, the worst effect first. */
 function groupEventsByEffect(check: FieldCheck): Readonly<Record<string, readonly EventType[]>> {
-  const { condition, reads, wanted, results, guards, fields, name, isOfFollowUp = false } = check;
+  const { condition, reads, wanted, results, guards, fields, name, isFollowUp = false } = check;
   const isAbsentIn = (type: EventType) => !fields.events.includes(type);
   const withoutField = wanted.filter(isAbsentIn);
-  const own = reads.filter((it) => isWithinField(it, name));
-  const needed = (type: EventType) => own.filter((it) => !guards.isGuarded(it, { type, name }));
-  const fails = (type: EventType) => results.get(type) === "error" && needed(type).some((it) => it.name !== name && !isInHas(it));
-  const rejected = withoutField.filter((type) => results.get(type) === "no");
+  const fieldReads = reads.filter((it) => isWithinField(it, name));
+  const listUnguardedReads = (type: EventType) => fieldReads.filter((it) => !guards.isGuarded(it, { type, name }));
+  // `cluster.name` fails if `cluster` is null. `cluster` itself and `has(cluster.name)` do not.
+  const failsOnNull = (type: EventType) =>
+    results.get(type) === "error" && listUnguardedReads(type).some((it) => it.name !== name && !isInHas(it));
   // Two empty fields may each decide alone, and so seem to guard each other.
-  const isNeeded = (type: EventType) => needed(type).length > 0 || condition.evaluate(buildFixedFields(type, own)).kind === "no";
+  const needsField = (type: EventType) =>
+    listUnguardedReads(type).length > 0 || condition.evaluate(buildFixedFields(type, fieldReads)).kind === "no";
   // An author who tests for a field expects some events not to have it. That is a mistake only if no event is left, or none ever
   // has it.
-  const isOverlooked = (type: EventType) => !own.some(isPresenceTest) && isNeeded(type);
+  const isOverlooked = (type: EventType) => !fieldReads.some(isPresenceTest) && needsField(type);
+
+  const rejected = withoutField.filter((type) => results.get(type) === "no");
   const isUseless = check.intended.every(isAbsentIn) || (wanted.every(isAbsentIn) && withoutField.some(isOverlooked));
-  const filteredEvents = isOfFollowUp ? withoutField : withoutField.filter((type) => !recoveryEvents.has(type));
-  const lost = isOfFollowUp ? [] : rejected.filter(isOverlooked);
+  const filteredEvents = isFollowUp ? withoutField : withoutField.filter((type) => !recoveryEvents.has(type));
+  const rejectedByMistake = isFollowUp ? [] : rejected.filter(isOverlooked);
   return {
-    "the filter fails on them": fields.isNull ? filteredEvents.filter(fails) : [],
-    "they never match the filter": rejected.length === wanted.length ? rejected : lost,
+    "the filter fails on them": fields.isNull ? filteredEvents.filter(failsOnNull) : [],
+    "they never match the filter": rejected.length === wanted.length ? rejected : rejectedByMistake,
     [`they are not filtered by ${name}`]: isUseless ? withoutField : [],
   };
 }

@@ -61,16 +61,18 @@ export function formatPatternWarning(comparison: FieldComparison): string {
   return `${quotePrintable(text)} is a literal string here, not a pattern, so it never matches ${read.spelling}. Use ${instead}${quoting}.`;
 }
 
+/** For `==`: "shop-*" gives `startsWith("shop-")`, "*-eu" gives `endsWith("-eu")`, and "a|b" gives `matches("^(a|b)$")`. */
 function suggestMethod({ operator, text }: FieldComparison): string {
   const start = operator === "endsWith" || operator === "contains" ? "" : "^";
   const end = operator === "startsWith" || operator === "contains" ? "" : "$";
   const matches = (pattern: string) =>
     `matches(${quotePrintable(start + (pattern.includes("|") ? `(${pattern})` : pattern) + end)})`;
-  if (/[$^]/.test(text.replaceAll("[^", ""))) return `matches(${quotePrintable(text)})`;
+  const hasAnchor = /[$^]/.test(text.replaceAll("[^", ""));
+  if (hasAnchor) return `matches(${quotePrintable(text)})`;
   const isRegularExpression = /[\\+(]|\.\*/.test(text) && !text.startsWith("*");
   if (isRegularExpression) return matches(text);
-  const [, before, word, after] = /^(\**)([^*?|[]+)(\**)$/.exec(text) ?? [];
+  const [, leadingStars, word, trailingStars] = /^(\**)([^*?|[]+)(\**)$/.exec(text) ?? [];
   if (word === undefined) return matches(text.replaceAll(".", "[.]").replaceAll("?", ".").replaceAll(/\*+/g, ".*"));
-  if (before === "" && start !== "") return `startsWith(${quotePrintable(word)})`;
-  return `${after === "" && end !== "" ? "endsWith" : "contains"}(${quotePrintable(word)})`;
+  if (leadingStars === "" && start !== "") return `startsWith(${quotePrintable(word)})`;
+  return `${trailingStars === "" && end !== "" ? "endsWith" : "contains"}(${quotePrintable(word)})`;
 }

@@ -9,9 +9,9 @@ type Value = Parameters<Functions["call"]>[2][number];
 /** The function that `meterLoops` inserts. CEL has no function of this name. */
 const iterationFunction = "_turn_";
 /** Measured costs, in steps. */
-const stepsOfError = 40;
-const stepsOfTime = 40;
-const stepsOfZone = 500;
+const errorSteps = 40;
+const timeSteps = 40;
+const timeZoneSteps = 500;
 
 /** The environment, with every call counted before it is made. */
 export function createMeteredEnvironment(plain: CelEnv, meter: ConditionMeter): CelEnv {
@@ -30,7 +30,7 @@ export function createMeteredEnvironment(plain: CelEnv, meter: ConditionMeter): 
         if (name === "matches" && typeof one === "string" && typeof other === "string") return meter.matches(one, other);
         if (name === "_+_" && isCelList(one) && isCelList(other)) return celList([...one, ...other]);
         const result = functions.call(id, target, args);
-        if (isCelError(result)) meter.charge(stepsOfError);
+        if (isCelError(result)) meter.charge(errorSteps);
         return result;
       },
     });
@@ -50,8 +50,8 @@ function chargeCall(meter: ConditionMeter, name: string, values: readonly Value[
     meter.charge((one.length * other.length) / 4_096);
   // Parsing a number takes quadratic time: each digit multiplies the value of all digits before it.
   if ((name === "int" || name === "uint") && typeof one === "string") meter.charge(one.length ** 2 / 2 ** 19);
-  if (name.startsWith("get")) meter.charge(values.length > 1 ? stepsOfZone : stepsOfTime);
-  if (name === "timestamp" || name === "duration") meter.charge(stepsOfTime);
+  if (name.startsWith("get")) meter.charge(values.length > 1 ? timeZoneSteps : timeSteps);
+  if (name === "timestamp" || name === "duration") meter.charge(timeSteps);
 }
 
 /** Rewrites each macro so that every iteration is charged for its expressions. Returns the number of expressions. */

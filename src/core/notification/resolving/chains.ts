@@ -50,9 +50,10 @@ export function listVisibleScopes(namespace: string): readonly string[] {
 }
 
 const findByRole = createIndex<Notification>((it) => {
-  const [scope, family] = [getScopePrefix(it.identity), getFamilyName(it)];
-  const role = hasOwnName(it) ? (selectsAllGitRepos(it) ? [`${scope}name/${family}`] : []) : [`${scope}default`];
-  return [`${scope}name/${it.identity.name}`, ...role];
+  const scope = getScopePrefix(it.identity);
+  const nameKey = `${scope}name/${it.identity.name}`;
+  if (!hasOwnName(it)) return [nameKey, `${scope}default`];
+  return selectsAllGitRepos(it) ? [nameKey, `${scope}name/${getFamilyName(it)}`] : [nameKey];
 });
 
 /** What a name can refer to in a namespace: the Notifications of that name, and their overrides for the whole workspace. */
@@ -111,7 +112,8 @@ export function listOverrideChains(family: Family): readonly Chain[] {
 /** The levels that a Notification builds on, the highest first, whichever GitRepos they select. */
 export function findLevelsAbove(own: Notification, all: readonly Notification[]): readonly Notification[] {
   if (isClusterWide(own)) return [];
-  const [name, { namespace }] = [getFamilyName(own), own.identity];
+  const name = getFamilyName(own);
+  const { namespace } = own.identity;
   const others = findNotificationsByName(all, namespace, name).filter(
     (it) => getFamilyName(it) === name && it.identity !== own.identity,
   );

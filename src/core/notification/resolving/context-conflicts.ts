@@ -107,19 +107,25 @@ export function buildConflictProblem(
     rule.target !== winner.target &&
     formatNotificationName(notification) === formatNotificationName(winner.notification);
   const where = other === null ? "" : ` for GitRepo ${other.namespace}/${other.name} of the same repository`;
-  const field = other?.namespace === namespace ? "gitRepo.name" : "gitRepo.namespace and gitRepo.name";
   const remedy = isAmongTargets
     ? "Add {{target.name}} to the context to make it unique for each target."
-    : `${other === null ? "Keep one of them" : `Add ${field} to the context`}, or select other GitRepos.`;
+    : suggestRemedy(namespace, other);
+  const overrideHint = other === null ? formatOverrideHint(rule, winner) : "";
   const writer = isAmongTargets ? "" : `${formatNotificationName(getRuleAuthor(winner))}, `;
   const message =
     `Destination "${rule.destination}"${formatTargetSuffix(rule)} is skipped for GitRepo ${namespace}/${name}: ${writer}destination ` +
-    `"${winner.destination}"${formatTargetSuffix(winner)} already writes ${describeMark(winner, markName)}${where}. ${remedy}${other === null ? formatOverrideHint(rule, winner) : ""}`;
+    `"${winner.destination}"${formatTargetSuffix(winner)} already writes ${describeMark(winner, markName)}${where}. ${remedy}${overrideHint}`;
   return {
     notification: getMarkNameOrigin(rule).notification,
     problem: { code: "ContextConflict", path: ["spec", "destinations"], message },
     ...(isOutsideTargets(rule) && { outsideOf: rule.targets }),
   };
+}
+
+function suggestRemedy(namespace: string, other: Conflict["other"]): string {
+  if (other === null) return "Keep one of them, or select other GitRepos.";
+  const fields = other.namespace === namespace ? "gitRepo.name" : "gitRepo.namespace and gitRepo.name";
+  return `Add ${fields} to the context, or select other GitRepos.`;
 }
 
 /**
@@ -147,7 +153,7 @@ export function compareRulePriority(one: Rule, other: Rule): number {
   const byCreation = one.creationMs - other.creationMs;
   if (byCreation !== 0) return byCreation;
   const [left, right] = [formatNotificationName(one.notification), formatNotificationName(other.notification)];
-  return left < right ? -1 : left > right ? 1 : 0;
+  return Number(left > right) - Number(left < right);
 }
 
 /** `Notification fleet-default/deployments`. */

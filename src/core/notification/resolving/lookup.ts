@@ -30,9 +30,14 @@ export function createIndex<Item>(
   const once = memoize<ReadonlyMap<string, readonly number[]>>();
   const build = (all: readonly Item[]) => {
     const index = new Map<string, number[]>();
-    for (const [position, item] of all.entries())
-      for (const key of getKeys(item, (it) => index.get(it)?.length ?? 0))
-        if (index.get(key)?.push(position) === undefined) index.set(key, [position]);
+    const getCount = (key: string) => index.get(key)?.length ?? 0;
+    for (const [position, item] of all.entries()) {
+      for (const key of getKeys(item, getCount)) {
+        const positions = index.get(key);
+        if (positions === undefined) index.set(key, [position]);
+        else positions.push(position);
+      }
+    }
     return index;
   };
   return (all, keys) => {

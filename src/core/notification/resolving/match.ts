@@ -77,8 +77,8 @@ export function compileMatcherWithoutLabels({
 
 /** True if a ClusterNotification can select GitRepos or HelmOps of the namespace. */
 export function coversNamespace({ spec }: Notification, namespace: string): boolean {
-  const selections: readonly object[] = [spec.gitRepos ?? {}, ...(spec.helmOps === undefined ? [] : [spec.helmOps])];
-  return selections.some((it) => compileGlobs("namespaces" in it ? (it.namespaces as readonly string[]) : undefined)(namespace));
+  const selections: readonly GitReposSpec[] = [spec.gitRepos ?? {}, ...(spec.helmOps === undefined ? [] : [spec.helmOps])];
+  return selections.some((it) => compileGlobs(it.namespaces)(namespace));
 }
 
 function compileGlobs(patterns: readonly string[] | undefined): Glob {

@@ -24,7 +24,8 @@ export function checkDefaultExists(
   { valid, invalid }: { valid: readonly Notification[]; invalid: readonly NotificationIdentity[] },
 ): readonly Problem[] {
   if (!hasOwnName(own)) return [];
-  const [name, { namespace }] = [getFamilyName(own), own.identity];
+  const name = getFamilyName(own);
+  const { namespace } = own.identity;
   const visible = findNotificationsByName(valid, namespace, name);
   const defaults = visible.filter((it) => !hasOwnName(it));
   const problem = (message: string) => [{ code: "NothingToOverride", path: ["spec", "overrides"], message }];

@@ -21,12 +21,13 @@ export function findOverQuota(
   requested: readonly Notification[],
   inEffect: readonly Notification[] = [],
 ): ReadonlyMap<Notification, Problem> {
+  if (requested.length === 0) return new Map();
   const holders = new Map<string, Set<string>>();
   const getHolders = ({ key }: Quota) => holders.get(key) ?? new Set<string>();
   const admit = (own: Notification) => {
     for (const it of listQuotas(own)) holders.set(it.key, getHolders(it).add(formatNotificationName(own.identity)));
   };
-  for (const it of requested.length === 0 ? [] : inEffect) admit(it);
+  for (const it of inEffect) admit(it);
   const rejected = requested.toSorted(compareByCreation).flatMap((own) => {
     const full = listQuotas(own).find(
       (it) => getHolders(it).size >= it.max && !getHolders(it).has(formatNotificationName(own.identity)),
@@ -36,18 +37,18 @@ export function findOverQuota(
   });
   const byQuota = Map.groupBy(rejected, (it) => it.key);
   return new Map(
-    rejected.map(({ own, ...it }) => {
-      const message = `Found ${getHolders(it).size + (byQuota.get(it.key)?.length ?? 0)} ${it.what}; at most ${it.max} are allowed. ${it.remedy}`;
-      return [own, { code: "TooMany", path: it.path, message }];
+    rejected.map(({ own, ...quota }) => {
+      const count = getHolders(quota).size + (byQuota.get(quota.key)?.length ?? 0);
+      const message = `Found ${count} ${quota.what}; at most ${quota.max} are allowed. ${quota.remedy}`;
+      return [own, { code: "TooMany", path: quota.path, message }];
     }),
   );
 }
 
 function listQuotas(own: Notification): readonly Quota[] {
   const { identity, spec } = own;
-  const where = isClusterWide(own)
-    ? ""
-    : ` in ${identity.namespace === "" ? "one namespace" : `namespace ${identity.namespace}`}`;
+  const namespace = identity.namespace === "" ? "one namespace" : `namespace ${identity.namespace}`;
+  const where = isClusterWide(own) ? "" : ` in ${namespace}`;
   const remedy = "Delete some, or use a label selector or name pattern to select several GitRepos in one.";
   const key = getScopePrefix(identity);
   const namespaceQuota = {

@@ -51,19 +51,19 @@ export const allowAnyRepository: RepositoryPolicy = () => true;
 export function createRepositoryPolicy(grants: readonly RepositoryGrant[]): RepositoryPolicy {
   const compiled = grants.map(({ namespace, host = "*", repository, only }) => ({
     isFull: only === undefined,
-    isOfHost: compileGlob(host.toLowerCase()),
-    isOfNamespace: compileGlob(namespace),
-    isOfRepository: compileGlob(repository.toLowerCase()),
+    matchesHost: compileGlob(host.toLowerCase()),
+    matchesNamespace: compileGlob(namespace),
+    matchesRepository: compileGlob(repository.toLowerCase()),
   }));
   return ({ namespace, repo, needsFullGrant = false }) => {
     const repository = repo === undefined ? undefined : parseRepository(repo);
     if (repository === null) return true;
-    const own = compiled.filter((it) => it.isOfNamespace(namespace));
+    const own = compiled.filter((it) => it.matchesNamespace(namespace));
     if (own.length === 0) return isPlatformNamespace(namespace);
     const sufficient = own.filter((it) => it.isFull || !needsFullGrant);
     if (repository === undefined) return sufficient.length > 0;
     const name = `${repository.owner}/${repository.name}`.toLowerCase();
-    return sufficient.some((it) => it.isOfHost(repository.host) && it.isOfRepository(name));
+    return sufficient.some((it) => it.matchesHost(repository.host) && it.matchesRepository(name));
   };
 }
 
@@ -122,7 +122,10 @@ export function applyRepositoryPolicy(
   // The policy allows every address that names no repository, but a webhook would still be sent for it.
   if (isGranted && getNamespaceTrust(namespace, policy) !== "none") return { rules, problems: [] };
   const mayComment = !isGranted && policy({ namespace, repo });
-  const isAllowed = (it: Rule) => (isOnHost(it.config) ? isGranted || (mayComment && isComment(it)) : !needsGrant(it));
+  const isAllowed = (it: Rule) => {
+    if (!isOnHost(it.config)) return !needsGrant(it);
+    return isGranted || (mayComment && isComment(it));
+  };
   const denied = rules.filter((it) => !isAllowed(it) && !it.suspended);
   return { rules: rules.filter(isAllowed), problems: denied.map((it) => buildDeniedProblem(it, { gitRepo, mayComment })) };
 }

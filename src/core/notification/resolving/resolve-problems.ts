@@ -17,33 +17,36 @@ const findOnce = memoize<readonly NotificationProblem[]>();
 
 /** The problems of all valid Notifications that do not depend on a GitRepo. */
 export function findAllSpecProblems(
-  completed: readonly ExpandedNotification[],
+  expanded: readonly ExpandedNotification[],
   { policy, invalid }: { policy: RepositoryPolicy; invalid: readonly NotificationIdentity[] },
 ): readonly NotificationProblem[] {
-  const valid = completed.map((it) => it.notification);
-  const specProblems = completed.flatMap(({ asConfigured: own }) => {
-    const unknown = checkDefaultExists(own, { valid, invalid });
+  const valid = expanded.map((it) => it.notification);
+  const specProblems = expanded.flatMap(({ asConfigured: own }) => {
+    const defaultProblems = checkDefaultExists(own, { valid, invalid });
     // Without its default, all that an override inherits would seem to be missing too.
-    if (unknown.length > 0) return unknown.map((problem) => ({ notification: own.identity, problem }));
+    if (defaultProblems.length > 0) return defaultProblems.map((problem) => ({ notification: own.identity, problem }));
     const above = findLevelsAbove(own, valid);
     const findWithheld = () => findWithheldSecrets(own, { above, trust: getNamespaceTrust(own.identity.namespace, policy) });
     return findOnce([policy, own, ...above], () => [...findMergeProblems(own, above), ...findWithheld()]);
   });
-  return [...completed.flatMap((it) => it.problems), ...specProblems];
+  return [...expanded.flatMap((it) => it.problems), ...specProblems];
+}
+
+/** The Notifications on which a spec can depend. */
+export interface SpecDependencies {
+  readonly others: readonly Notification[];
+  readonly invalid: readonly InvalidNotification[];
 }
 
 /**
  * The problems that `findAllSpecProblems` would find in one spec, given the `others`, except for those that depend on a grant.
  */
-export function findSpecProblems(
-  own: Notification,
-  { others, invalid }: { others: readonly Notification[]; invalid: readonly InvalidNotification[] },
-): readonly Problem[] {
+export function findSpecProblems(own: Notification, { others, invalid }: SpecDependencies): readonly Problem[] {
   const valid = [...others, own];
   const sources = [...valid, ...invalid.flatMap((it) => it.stages ?? [])];
   const { asConfigured, problems } = applyTargetsFrom(own, sources);
-  const unknown = checkDefaultExists(own, { valid, invalid });
-  if (unknown.length > 0) return unknown;
+  const defaultProblems = checkDefaultExists(own, { valid, invalid });
+  if (defaultProblems.length > 0) return defaultProblems;
   const above = findLevelsAbove(own, valid).map((it) => applyTargetsFrom(it, sources).notification);
   return [...problems, ...findMergeProblems(asConfigured, above)].map((it) => it.problem);
 }

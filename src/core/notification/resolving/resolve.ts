@@ -113,11 +113,11 @@ function buildResolution(
     }));
   // Rules are large, so the GitRepos of one chain share them.
   const shareOnce = memoize<readonly Rule[]>();
-  const mergeShared = (chain: Chain) => shareOnce(chain, () => merge(chain));
+  const getChainRules = (chain: Chain) => shareOnce(chain, () => merge(chain));
   const reservations: HostAccess & Reservations = {
     ...access,
     isWorkspace: (namespace) => levels.namespaces.has(namespace) || access.isWorkspace(namespace),
-    getFinalRules: createFinalRuleFinder(levels.clusterWide, mergeShared),
+    getFinalRules: createFinalRuleFinder(levels.clusterWide, getChainRules),
   };
   const getTargets = (all: Chain) => targetsOnce(all, () => selectFinestTargets(groupIntoFamilies(all).map(getWinningChain)));
   const getSources = (all: Chain) => sourcesOnce(all, () => collectStageSources(groupIntoFamilies(all).map(getWinningChain)));
@@ -126,13 +126,13 @@ function buildResolution(
     collectStageSources(groupIntoFamilies(levels.listVisibleIn(it)).map(getWorkspaceChain)),
   );
   const getClusterRules = memoizeByKey((it) =>
-    groupIntoFamilies(levels.listVisibleIn(it)).flatMap((family) => buildWorkspaceRules(family, mergeShared)),
+    groupIntoFamilies(levels.listVisibleIn(it)).flatMap((family) => buildWorkspaceRules(family, getChainRules)),
   );
   const getClusterReceivers = memoizeByKey((it) =>
-    groupIntoFamilies(levels.listVisibleIn(it)).flatMap((family) => buildClusterReceivers(family, mergeShared, it)),
+    groupIntoFamilies(levels.listVisibleIn(it)).flatMap((family) => buildClusterReceivers(family, getChainRules, it)),
   );
   const getRulesForLevels: RuleResolution["getRulesForLevels"] = (selecting, gitRepo) =>
-    resolveForGitRepo(gitRepo, { selecting, merge: mergeShared }, reservations);
+    resolveForGitRepo(gitRepo, { selecting, merge: getChainRules }, reservations);
   let problems: RuleResolution["problems"] | undefined;
   const context = { valid: notifications, invalid, isComplete: true };
   return {

@@ -91,11 +91,8 @@ function buildTargetRules(chain: Chain, { targets, target, compileCached, policy
     const author = chain.find((it) => findTargetDestination(it.spec, key) !== undefined);
     if (author === undefined) return [];
     // Overrides within one namespace inherit all secrets.
-    const inheritance = resolveInheritance(
-      specs,
-      key,
-      isClusterWide(author) ? getNamespaceTrust(settings.namespace, policy) : "platform",
-    );
+    const trust = isClusterWide(author) ? getNamespaceTrust(settings.namespace, policy) : "platform";
+    const inheritance = resolveInheritance(specs, key, trust);
     if (inheritance === null || validateMergedDestination(inheritance.merged).length > 0) return [];
     const rule = buildRule(author, settings, inheritance.merged);
     const notification = hasOwnName(author) ? { ...author.identity, name: getFamilyName(author) } : author.identity;

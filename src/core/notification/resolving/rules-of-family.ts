@@ -55,13 +55,15 @@ export function buildClusterReceivers(
   ];
   const getReceiverKey = ({ destination, target, targets, config }: Rule) =>
     JSON.stringify([destination, target, targets.targets.map((it) => it.match), getReceiverAddress(config)]);
-  const [byDestination, served] = [new Map<string, ClusterReceiver[]>(), new Set<string>()];
+  const byDestination = new Map<string, ClusterReceiver[]>();
+  const served = new Set<string>();
   for (const { override, rules: all } of lists) {
     const subscribed = all.filter((it) => [...it.events].some(isClusterEvent));
     for (const [name, rules] of Map.groupBy(subscribed, (it) => it.destination)) {
       const receivers = byDestination.get(name) ?? [];
       if (rules.every((it) => served.has(getReceiverKey(it)))) continue;
-      if (receivers[0]?.override === "" && !rules.some(wantsOwnClusters)) continue;
+      const hasWorkspaceReceiver = receivers[0]?.override === "";
+      if (hasWorkspaceReceiver && !rules.some(wantsOwnClusters)) continue;
       for (const rule of rules) if (!rule.suspended) served.add(getReceiverKey(rule));
       const isOnlyForClusters = rules.every((it) => [...it.events].every(isClusterEvent));
       const getsAll = (override === "" && coversAll) || (isOnlyForClusters && !override.endsWith(aloneSuffix));

@@ -10,7 +10,7 @@ import {
 } from "./chains.ts";
 import { findOverQuota } from "./quotas.ts";
 import { selectsAllGitRepos } from "./match.ts";
-import { findSpecProblems } from "./resolve-problems.ts";
+import { type SpecDependencies, findSpecProblems } from "./resolve-problems.ts";
 import type { NotificationIdentity, Problem } from "../rule.ts";
 import type { InvalidNotification, Notification } from "../schema/notification.ts";
 import { parseNotification } from "../schema/parse-notification.ts";
@@ -99,13 +99,13 @@ function parseSaved(object: unknown, saved: SavedSpec): SpecVersion | null {
 }
 
 /** Chooses the spec in effect for each Notification. Levels are merged only if `isComplete`, because a default may be missing. */
-export function selectEffectiveSpecs<Read extends SpecCandidates>(
-  all: readonly Read[],
+export function selectEffectiveSpecs<Candidates extends SpecCandidates>(
+  all: readonly Candidates[],
   { isComplete = true } = {},
-): readonly (Read & EffectiveSpec)[] {
+): readonly (Candidates & EffectiveSpec)[] {
   const chosen = new Map(all.map((it) => [it, it.current ?? it.previous]));
-  const rejections = new Map<Read, readonly Problem[]>();
-  const invalid = all.flatMap((it) => (it.previous === null && it.unparsed) || []);
+  const rejections = new Map<Candidates, readonly Problem[]>();
+  const invalid = all.flatMap((it) => (it.previous === null ? (it.unparsed ?? []) : []));
   const findDependencies = createDependencyFinder(chosen, invalid);
   const edits = all.flatMap((own) =>
     isComplete && own.current && own.current !== own.previous ? { own, edit: own.current.notification } : [],
@@ -116,8 +116,8 @@ export function selectEffectiveSpecs<Read extends SpecCandidates>(
     inEffect,
   );
   for (const { own, edit } of edits.sort((one, other) => getLevelDepth(one.edit) - getLevelDepth(other.edit))) {
-    const [previous, tooMany] = [own.previous?.notification, overQuota.get(edit)];
-    const problems = tooMany ? [tooMany] : findRejection(edit, previous, findDependencies(own, edit));
+    const quotaProblem = overQuota.get(edit);
+    const problems = quotaProblem ? [quotaProblem] : findRejection(edit, own.previous?.notification, findDependencies(own, edit));
     if (problems.length === 0) continue;
     chosen.set(own, own.previous);
     rejections.set(own, problems);
@@ -143,17 +143,21 @@ function createDependencyFinder(
   for (const own of chosen.keys()) for (const it of [own.current, own.previous]) if (it) owners.set(it.notification, own);
   const invalidByLevel = new Map(invalid.map((it) => [toPlaceholderLevel(it), it]));
   const versions = [...owners.keys(), ...invalidByLevel.keys()];
-  return (own: SpecCandidates, spec: Notification): Parameters<typeof findSpecProblems>[1] => {
+  return (own: SpecCandidates, spec: Notification): SpecDependencies => {
     const find = (name: string | undefined) =>
       name === undefined ? [] : findNotificationsByName(versions, own.identity.namespace, name);
-    const isOther = (it: Notification) => owners.get(it) !== own && chosen.get(owners.get(it) ?? own)?.notification === it;
+    const isChosenByOther = (it: Notification) => {
+      const owner = owners.get(it);
+      return owner !== undefined && owner !== own && chosen.get(owner)?.notification === it;
+    };
     const specs = [spec, own.previous?.notification ?? spec];
     const above = specs.map(getFamilyName).flatMap(find);
     // If the default does not exist, the message suggests one.
-    const isDangling = hasOwnName(spec) && find(getFamilyName(spec)).filter(isOther).every(hasOwnName);
+    const isDangling = hasOwnName(spec) && find(getFamilyName(spec)).filter(isChosenByOther).every(hasOwnName);
     const suggested = isDangling ? findDefaultNotifications(versions, own.identity.namespace) : [];
-    const found = [...new Set([...suggested, ...above, ...[...specs, ...above].flatMap((it) => find(it.spec.targetsFrom))])];
-    return { others: found.filter(isOther), invalid: found.flatMap((it) => invalidByLevel.get(it) ?? []) };
+    const targetSources = [...specs, ...above].flatMap((it) => find(it.spec.targetsFrom));
+    const found = [...new Set([...suggested, ...above, ...targetSources])];
+    return { others: found.filter(isChosenByOther), invalid: found.flatMap((it) => invalidByLevel.get(it) ?? []) };
   };
 }
 
@@ -165,7 +169,7 @@ function createDependencyFinder(
 function findRejection(
   edit: Notification,
   previous: Notification | undefined,
-  dependencies: Parameters<typeof findSpecProblems>[1],
+  dependencies: SpecDependencies,
 ): readonly Problem[] {
   const problems = findSpecProblems(edit, dependencies);
   if (problems.length === 0) return [];
@@ -199,7 +203,7 @@ function getLevelDepth(notification: Notification): number {
 export function splitByValidity(all: readonly (SpecCandidates & EffectiveSpec)[]) {
   return {
     valid: all.flatMap((it) => it.notification ?? []),
-    invalid: all.flatMap((it) => (it.notification === null && it.unparsed) || []),
+    invalid: all.flatMap((it) => (it.notification === null ? (it.unparsed ?? []) : [])),
   };
 }
 

@@ -2,7 +2,8 @@ import { toArray, toName, toObject } from "../../fleet/raw-value.ts";
 import type { Notification } from "../schema/notification.ts";
 import { readSelection } from "../schema/read-stages.ts";
 
-// `suspend: true` must stop messages at once, so it takes effect even in a spec that is otherwise rejected. `suspend: false` does not.
+// `suspend: true` must stop messages at once, so it takes effect even in a spec that is otherwise rejected.
+// `suspend: false` does not.
 
 /** A spec, a target or a destination. */
 interface Part {

@@ -60,7 +60,7 @@ export function findMarkNameOrigin(rule: Rule, levels: Chain): FieldOrigin | und
 
 const nameFields = new Set(["context", "environment"]);
 const addresses = new Set(["url", "urlSecretRef", "apiUrl"]);
-const order = [
+const displayOrder = [
   "match",
   "events",
   "when",
@@ -74,7 +74,7 @@ const order = [
   "modified",
   "maxOffline",
 ];
-const getRank = ({ field }: TracedField) => order.indexOf(String(field[0]));
+const getRank = ({ field }: TracedField) => displayOrder.indexOf(String(field[0]));
 /** `suspend` is listed separately, in `suspendedBy`. */
 const isShown = ({ field }: TracedField) => field[0] !== "suspend";
 
@@ -168,12 +168,11 @@ function traceTargetFields(rule: Rule, levels: Chain): readonly TracedField[] {
   if (resolved === undefined) return [];
   const { settleMs, errorGraceMs, notReadyDeadlineMs, maxHoldMs } = rule.timing;
   const timing = { settle: settleMs, errorGrace: errorGraceMs, notReadyDeadline: notReadyDeadlineMs, maxHold: maxHoldMs };
-  const fields: [Path, unknown][] = [
-    ...(resolved.match === null ? [] : [[["match"], resolved.match] as [Path, unknown]]),
-    ...Object.entries(timing).map(([name, ms]): [Path, unknown] => [["timing", name], formatDuration(ms)]),
-    [["modified"], resolved.modified],
-    ...(resolved.maxOffline === undefined ? [] : [[["maxOffline"], resolved.maxOffline] as [Path, unknown]]),
-  ];
+  const fields: [Path, unknown][] = [];
+  if (resolved.match !== null) fields.push([["match"], resolved.match]);
+  for (const [name, ms] of Object.entries(timing)) fields.push([["timing", name], formatDuration(ms)]);
+  fields.push([["modified"], resolved.modified]);
+  if (resolved.maxOffline !== undefined) fields.push([["maxOffline"], resolved.maxOffline]);
   return fields.map(([field, value]) => {
     const part = listSpecParts(levels, target).find((it) => getAtPath(it.configured, field) !== undefined);
     return { field, value, from: part === undefined ? null : toOrigin(part, field) };
@@ -185,8 +184,9 @@ function traceTargetFields(rule: Rule, levels: Chain): readonly TracedField[] {
  * decides.
  */
 function findSuspensions(fields: readonly ConfiguredField[], { target }: Rule, levels: Chain): readonly FieldOrigin[] {
-  const setting = listSpecParts(levels, target).filter((it) => it.configured.suspend !== undefined);
-  const deciding = [setting.find((it) => it.path.length === 1), setting.find((it) => it.path.length > 1)];
+  const parts = listSpecParts(levels, target).filter((it) => it.configured.suspend !== undefined);
+  const isSpec = (it: SpecPart) => it.path.length === 1;
+  const deciding = [parts.find(isSpec), parts.find((it) => !isSpec(it))];
   return [
     ...deciding.flatMap((it) => (it?.configured.suspend === true ? [toOrigin(it, ["suspend"])] : [])),
     ...fields.filter(({ field, value }) => field[0] === "suspend" && value === true).map((it) => it.from),

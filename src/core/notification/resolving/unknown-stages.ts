@@ -80,10 +80,10 @@ function describeUnknownStage(
     names.length === 0
       ? "No app has a stage: label the clusters, for example with env: prod."
       : `Existing stages: ${names.map((it) => quotePrintable(it)).join(", ")}.`;
-  if (stages.some((it) => it.name === text))
-    return missed.length === 0
-      ? ""
-      : `${quotePrintable(text)} does not match the stage ${formatChoices(missed)}. ${remedy}${existing}`;
+  if (stages.some((it) => it.name === text)) {
+    if (missed.length === 0) return "";
+    return `${quotePrintable(text)} does not match the stage ${formatChoices(missed)}. ${remedy}${existing}`;
+  }
   const suggestion = missed[0] ?? findClosestMatch(text, names);
   if (!isComplete && suggestion === null) return "";
   const reason = isComplete ? "no app has that stage" : "no known stage has that name";
@@ -92,9 +92,10 @@ function describeUnknownStage(
 
 /** True if the stage is `text` in another spelling or with a region, and the filter treats the two differently. */
 function isMissed(stage: Stage, text: string, { condition, texts }: StageComparison): boolean {
-  const [textWords, stageWords] = [normalizeNameWords(text), normalizeNameWords(stage.name)];
-  if (textWords.length === 0 || !textWords.every((it) => stageWords.includes(it)) || texts.some((it) => it.text === stage.name))
-    return false;
+  const textWords = normalizeNameWords(text);
+  const stageWords = normalizeNameWords(stage.name);
+  const isVariant = textWords.length > 0 && textWords.every((it) => stageWords.includes(it));
+  if (!isVariant || texts.some((it) => it.text === stage.name)) return false;
   const evaluate = (name: string) => condition.evaluate({ stage: name, stages: [name], production: stage.isProduction }).kind;
   return evaluate(stage.name) !== evaluate(text);
 }

@@ -24,7 +24,6 @@ export interface WarningContext {
 export function findUnknownTargets(own: Notification, context: WarningContext): readonly Problem[] {
   const compared = compareOnce([own], () => findTargetComparisons(own));
   if (compared.length === 0) return [];
-  const isUpper = isClusterWide(own);
   const family = describeFamily(own, context);
   const ownNames = listTargetNames([own], context);
   const joinedNames = ownNames && family.names && [...new Set([...ownNames, ...family.names])];
@@ -33,12 +32,11 @@ export function findUnknownTargets(own: Notification, context: WarningContext): 
     const isFinal = finalNames.has(destination);
     const names = isFinal ? ownNames : joinedNames;
     if (names === null || names.includes(text)) return [];
-    const isCertain = context.isComplete || isFinal || (!isUpper && family.size > 1);
-    const caveat = isCertain
-      ? ""
-      : `, unless a ${isUpper ? "" : "Cluster"}Notification "${getFamilyName(own)}" in the cluster adds it`;
+    const isCertain = context.isComplete || isFinal || (!isClusterWide(own) && family.size > 1);
+    const otherKind = isClusterWide(own) ? "Notification" : "ClusterNotification";
+    const caveat = isCertain ? "" : `, unless a ${otherKind} "${getFamilyName(own)}" in the cluster adds it`;
     // The status of a ClusterNotification may have readers in many tenants, so it lists no tenant's targets.
-    const remedy = suggestRemedy(text, isUpper ? (ownNames ?? []) : names);
+    const remedy = suggestRemedy(text, isClusterWide(own) ? (ownNames ?? []) : names);
     const message = `Line ${line}, column ${column}: target.name is never ${quotePrintable(text)}: no target has that name${caveat}. ${remedy}`;
     return [{ code: "UnknownTarget", path, message, at: { line, column } }];
   });

@@ -28,8 +28,9 @@ export function findEventWarnings(destination: MergedDestination): readonly Fiel
 
 function checkFilter({ configured, merged, inTargets }: MergedDestination): readonly FieldError[] {
   const { when, webhook } = merged;
-  if (when === undefined || (configured.when ?? configured.events) === undefined || findImpossibleValues(when).length > 0)
-    return [];
+  const setsFilterOrEvents = configured.when !== undefined || configured.events !== undefined;
+  // An impossible value has its own warning.
+  if (when === undefined || !setsFilterOrEvents || findImpossibleValues(when).length > 0) return [];
   const isInherited = configured.when === undefined;
   const intended = isInherited
     ? eventTypes
@@ -40,8 +41,8 @@ function checkFilter({ configured, merged, inTargets }: MergedDestination): read
   // A preset for alerts uses its other events only to resolve an alert, which no filter prevents.
   const passing = listPassingEvents(presetFilter, events, { endsFailure: false });
   // The user did not list a preset's other events, so a filter about apps may exclude them (message/rule-filter.ts).
-  const isOfApps = merged.events === undefined && getDestinationPreset(merged) !== undefined;
-  const subscribed = isOfApps ? passing.filter(isAppEvent) : passing;
+  const hasPresetEvents = merged.events === undefined && getDestinationPreset(merged) !== undefined;
+  const subscribed = hasPresetEvents ? passing.filter(isAppEvent) : passing;
   const filtered = { events: subscribed, intended, allowed: webhook === undefined ? hostEvents : webhookEvents };
   const path = [isInherited ? "events" : "when"];
   return [...checkEventTypes(when, events), ...checkAbsentFields(when, filtered)].map((it) => ({ ...it, path }));
@@ -53,6 +54,6 @@ function checkFollowUps({ configured, merged, inTargets }: MergedDestination): r
     const events = listPassingEvents(merged.when, getDestinationEvents(merged));
     const intended = [merged, ...inTargets].flatMap(getDestinationEvents);
     const path = ["webhook", "followUp", "requests", index, "when"];
-    return checkAbsentFields(when, { events, intended, allowed: eventTypes, isOfFollowUp: true }).map((it) => ({ ...it, path }));
+    return checkAbsentFields(when, { events, intended, allowed: eventTypes, isFollowUp: true }).map((it) => ({ ...it, path }));
   });
 }

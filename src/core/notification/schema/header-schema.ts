@@ -64,8 +64,8 @@ const value = createTextSchema({
 function validateHeaderName(name: string, forbidden: Readonly<Record<string, string>>): FieldError | null {
   const lower = name.toLowerCase();
   const isOurs = reservedPrefixes.some((prefix) => lower.startsWith(prefix));
-  const remedy = isOurs ? "Signalman sets it. Remove it." : Object.hasOwn(forbidden, lower) ? forbidden[lower] : undefined;
-  if (remedy === undefined) return null;
+  if (!isOurs && !Object.hasOwn(forbidden, lower)) return null;
+  const remedy = isOurs ? "Signalman sets it. Remove it." : forbidden[lower];
   return { code: "ReservedHeader", message: `The header ${quotePrintable(name)} cannot be set here. ${remedy}` };
 }
 

@@ -9,13 +9,7 @@ const allowed = 'a non-negative integer or a percentage from "0%" to "99%"';
 export const maxOfflineSchema = addValidation(z.unknown() as z.ZodType<number | string>, {
   validate: (value) => {
     const isValid = typeof value === "string" ? new RegExp(percentage).test(value) : Number.isSafeInteger(value) && value >= 0;
-    return isValid
-      ? []
-      : [
-          {
-            code: "UnknownValue",
-            message: `${formatFoundValue(value)} is not ${allowed}. Use a value such as 3 (without quotes) or 10%.`,
-          },
-        ];
+    const message = `${formatFoundValue(value)} is not ${allowed}. Use a value such as 3 (without quotes) or 10%.`;
+    return isValid ? [] : [{ code: "UnknownValue", message }];
   },
 }).meta({ "x-kubernetes-int-or-string": true, pattern: percentage, minimum: 0 });

@@ -98,7 +98,7 @@ function convertIssue(issue: Issue, context: IssueContext): readonly Problem[] {
   }
 }
 
-/** The code and position that `checked` attached to the issue. */
+/** The code and position that `addValidation` attached to the issue. */
 function readIssueParams({ params = {} }: z.core.$ZodIssueCustom): Partial<Pick<Problem, "code" | "at">> {
   const { code, at } = params as { code?: ProblemCode; at?: NonNullable<Problem["at"]> };
   return { ...(code !== undefined && { code }), ...(at !== undefined && { at }) };
@@ -111,12 +111,12 @@ function suggestRemoval({ schema, path }: IssueContext): string {
 
 /** The remedy for an object that is null or a plain value. A string in its place was probably meant for one of its fields. */
 function suggestObjectFields(context: IssueContext): string {
-  const { needed, choice: required } = getRequiredFields(context.schema, context.path);
+  const { needed, choice } = getRequiredFields(context.schema, context.path);
   const fields = Object.keys(getSchemaFields(getSchemaAtPath(context.schema, context.path)) ?? {});
-  const choice = typeof context.value === "string" ? fields : required;
+  const options = typeof context.value === "string" ? fields : choice;
   const suffix = `${suggestRemoval(context)}.`;
   if (needed.length > 0) return `Add its required fields: ${needed.join(", ")}${suffix}`;
-  return choice.length > 0 ? `Set one of its fields: ${choice.join(", ")}${suffix}` : `Use {} for an empty object${suffix}`;
+  return options.length > 0 ? `Set one of its fields: ${options.join(", ")}${suffix}` : `Use {} for an empty object${suffix}`;
 }
 
 /** The remedy for a field that users often guess, and that is not a misspelling; null for any other. */
@@ -170,10 +170,8 @@ function describeMissingField({ schema, raw, path }: IssueContext, expected: str
   const required = `${quotePrintable(String(name))} is required.`;
   if (expected !== "object") return `${required} Set it to ${typeNames[expected] ?? expected}.`;
   const { needed, choice } = getRequiredFields(schema, path);
-  const shape =
-    needed.length > 0
-      ? formatRequiredFields(schema, path)
-      : `an object${choice.length > 0 ? ` with ${formatChoices(choice)}` : ""}`;
+  const anyObject = choice.length > 0 ? `an object with ${formatChoices(choice)}` : "an object";
+  const shape = needed.length > 0 ? formatRequiredFields(schema, path) : anyObject;
   const hint = name === "match" ? ` ${formatStageHint(getValueAtPath(raw, [...path.slice(0, -1), "name"]))}` : "";
   return `${required} Set it to ${shape}.${hint}`;
 }

@@ -95,13 +95,13 @@ function listTemplates(destination: DestinationSpec): readonly LocatedTemplate[]
 function findEmptyFields({ source, shape }: LocatedTemplate, events: readonly EventType[]): readonly TemplateProblem[] {
   const absent = partialFields.filter((it) => !it.events.some((type) => events.includes(type)));
   const fields = new Map(
-    absent.flatMap(({ names, eventsText }) => names.map((name) => [getShapeAtPath(shape, name), { name, owners: eventsText }])),
+    absent.flatMap(({ names, eventsText }) => names.map((name) => [getShapeAtPath(shape, name), { name, eventsText }])),
   );
   return [...findTemplateReads(source, shape)].flatMap(([read, position]) => {
     const field = fields.get(read);
     if (field === undefined) return [];
     const found = `${field.name} is always empty here, because none of the destination's events has it: ${events.join(", ")}.`;
-    const message = `${found} It is set only in ${field.owners}. Remove it, or list such an event in a webhook's events.`;
+    const message = `${found} It is set only in ${field.eventsText}. Remove it, or list such an event in a webhook's events.`;
     return { code: "TemplateUnknownField", ...position, message };
   });
 }

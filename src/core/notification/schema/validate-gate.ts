@@ -11,31 +11,20 @@ export function validateGate({ events, when, unchanged, order }: DestinationSpec
       ? []
       : [{ code: "UnusedField", path: [host.name, "commitStatus", "unreadyGrace"], message }];
   }
-  const filters = "a filter could prevent it from revoking a success";
-  const forbidden: readonly (readonly [isSet: boolean, path: string, setting: string, why: string])[] = [
-    [events !== undefined, "events", "events", filters],
-    [when !== undefined, "when", "when", filters],
-    [unchanged === "skip", "unchanged", "unchanged: skip", "a commit without the status could never be merged"],
-    [order === "every", "order", "order: every", "an outdated success could be sent"],
-    [group === "repository", `${host.name}.commitStatus.group`, "group: repository", "each GitRepo has a separate gate"],
-    [
-      pullRequestHeads === true,
-      `${host.name}.commitStatus.pullRequestHeads`,
-      "pullRequestHeads",
-      "those commits were never deployed",
-    ],
-    [
-      description !== undefined,
-      `${host.name}.commitStatus.description`,
-      "description",
-      "signalman wait identifies a gate by its description",
-    ],
-  ];
-  return forbidden
-    .filter(([isSet]) => isSet)
-    .map(([, path, setting, why]) => ({
-      code: "UnusedField",
-      path: path.split("."),
-      message: `A gate (healthyFor) cannot have ${setting}: ${why}. Remove it, or move the gate to a separate destination.`,
-    }));
+  const reject = (path: readonly string[], setting: string, why: string): FieldError => {
+    const message = `A gate (healthyFor) cannot have ${setting}: ${why}. Remove it, or move the gate to a separate destination.`;
+    return { code: "UnusedField", path, message };
+  };
+  const inStatus = (field: string) => [host.name, "commitStatus", field];
+  const whyNoFilter = "a filter could prevent it from revoking a success";
+  return [
+    events !== undefined && reject(["events"], "events", whyNoFilter),
+    when !== undefined && reject(["when"], "when", whyNoFilter),
+    unchanged === "skip" && reject(["unchanged"], "unchanged: skip", "a commit without the status could never be merged"),
+    order === "every" && reject(["order"], "order: every", "an outdated success could be sent"),
+    group === "repository" && reject(inStatus("group"), "group: repository", "each GitRepo has a separate gate"),
+    pullRequestHeads === true && reject(inStatus("pullRequestHeads"), "pullRequestHeads", "those commits were never deployed"),
+    description !== undefined &&
+      reject(inStatus("description"), "description", "signalman wait identifies a gate by its description"),
+  ].filter((it) => it !== false);
 }

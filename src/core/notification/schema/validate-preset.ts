@@ -41,8 +41,8 @@ export function findPresetWarnings(destination: DestinationSpec): readonly Field
  */
 function findAuthWarnings(webhook: WebhookSpec, preset: Preset): readonly FieldError[] {
   const getDomain = (url = "") => URL.parse(url)?.hostname.split(".").slice(-2).join(".");
-  const isOfService = webhook.url !== undefined && getDomain(webhook.url) === getDomain(preset.webhook.url);
-  if (isOfService) return validateAuth(webhook, preset);
+  const isServiceUrl = webhook.url !== undefined && getDomain(webhook.url) === getDomain(preset.webhook.url);
+  if (isServiceUrl) return validateAuth(webhook, preset);
   if (webhook.urlSecretRef === undefined || webhook.auth !== undefined) return [];
   const remedy = "Remove urlSecretRef, unless its Secret has the URL of a relay that adds the credentials.";
   return validateAuth(webhook, preset).map((it) => ({ ...it, message: `${it.message} ${remedy}` }));
