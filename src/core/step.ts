@@ -1,9 +1,9 @@
 import { recordSendResult } from "./reports/record-send.ts";
-import { debounceEvaluation, processDueWakes } from "./reconcile/debounce.ts";
+import { processDueWakes } from "./reconcile/debounce.ts";
 import { type DeliveryInput, getDeliveryDueMs, collectDueEffects, applyDeliveryInput } from "./delivery/step.ts";
 import { handleWorkloadResult } from "./reconcile/explain-workloads.ts";
 import { isClusterStream } from "./reports/events/event-identity.ts";
-import { checkClusters, recordClusterChange } from "./reconcile/check-clusters.ts";
+import { checkClusters } from "./reconcile/check-clusters.ts";
 import { scheduleClusterCheck } from "./state/cluster-watch.ts";
 import { affectsNotificationStatus } from "./active-rules/notification-report.ts";
 import { buildCommentRows } from "./reports/comments/comment-rows.ts";
@@ -13,34 +13,22 @@ import type { CommentRow } from "./message/comment/comment-row.ts";
 import type { Message } from "./message/message.ts";
 import type { GitQueryResult } from "./git/query-result.ts";
 import type { GitQuery } from "./git/query.ts";
-import { invalidateAppNames, findSiblingGitRepos } from "./state/app-names.ts";
-import { hasSameRuleInputs } from "./notification/resolving/match.ts";
 import type { CommitNode, PullRequest, Repository } from "./git/relation.ts";
-import type { FleetChange, GitRepoRecord, RecordChange } from "./fleet/record.ts";
-import { isSameRecord } from "./fleet/same-record.ts";
+import type { FleetChange } from "./fleet/record.ts";
 import { getHandoverDueMs, isInAnotherShard } from "./shards/handover.ts";
-import {
-  type OtherShardDocuments,
-  recordShardArrival,
-  requestTakeOvers,
-  dropFromHandover,
-  recordShardDeparture,
-  takeOver,
-} from "./shards/take-over.ts";
+import { type OtherShardDocuments, requestTakeOvers, takeOver } from "./shards/take-over.ts";
 import type { CoreEffect } from "./state/core-effect.ts";
-import { isAwaitingCheckin, detectRoutineCheckin } from "./verdict/tracking/routine-checkin.ts";
-import { recordIdlePoll } from "./verdict/tracking/track.ts";
-import { type CoreState, recheckRules, scheduleStatusReport } from "./state/core-state.ts";
+import { type CoreState, scheduleStatusReport } from "./state/core-state.ts";
 import { adoptOpenBundleStreams } from "./reports/events/bundle-events.ts";
 import type { WatchedInterval } from "./gate/observation.ts";
 import { recordWatchProgress } from "./reports/gates.ts";
+import { handleFleetChange, updateOtherShardGitRepo } from "./reconcile/fleet-changes.ts";
 import { decideQueued } from "./reconcile/decide-queued.ts";
 import {
   type NotificationChange,
   applyNotificationChanges,
   recordNotificationChange,
   completeNotifications,
-  recordWorkspace,
 } from "./active-rules/change-notifications.ts";
 import {
   recordLastSent,
@@ -50,11 +38,10 @@ import {
   buildOtherWriterWarnings,
 } from "./active-rules/notifications.ts";
 import { recordGitError } from "./active-rules/stuck-reports.ts";
-import { handlePush, requeueGitRepos, requeueRepository } from "./reconcile/wake-git-readers.ts";
+import { handlePush, requeueRepository } from "./reconcile/wake-git-readers.ts";
 import { orphanStreams } from "./active-rules/orphan-streams.ts";
 import { isHostKind } from "./destination/kinds.ts";
 import type { WorkloadResult, WorkloadRead } from "./workloads/workload-reads.ts";
-import { keepLastLabels } from "./state/rule-for-deleted-git-repo.ts";
 import { resolvePreviousAlerts, recordAlertedReceivers } from "./active-rules/previous-receivers.ts";
 import { scheduleSecretChecks, applySecretResults } from "./active-rules/preflight/preflight.ts";
 import type { SecretResults } from "./state/secret-checks.ts";
@@ -76,7 +63,7 @@ export type CoreInput =
   | { readonly kind: "takenOver"; readonly gitRepoUids: readonly string[]; readonly others: OtherShardDocuments };
 
 /** Inputs that can change a Notification's status. A poll of a GitRepo cannot. */
-const reportedInputs: ReadonlySet<CoreInput["kind"]> = new Set<CoreInput["kind"]>(["synced", "sent", "answered"]);
+const inputsAffectingStatus: ReadonlySet<CoreInput["kind"]> = new Set<CoreInput["kind"]>(["synced", "sent", "answered"]);
 
 /**
  * Applies a batch of inputs and returns the effects to perform now (their types state the contract). Inputs update the inventory,
@@ -87,7 +74,7 @@ const reportedInputs: ReadonlySet<CoreInput["kind"]> = new Set<CoreInput["kind"]
 export function step(state: CoreState, inputs: readonly CoreInput[], now: number): CoreEffect[] {
   const effects: CoreEffect[] = [];
   for (const input of inputs) effects.push(...handleInput(state, input, now));
-  if (inputs.some((it) => reportedInputs.has(it.kind))) state.isReportDue = true;
+  if (inputs.some((it) => inputsAffectingStatus.has(it.kind))) state.isReportDue = true;
   if (inputs.some((it) => it.kind === "notification")) scheduleStatusReport(state, now);
   // The process is stopping, and the next one cannot recover the send times of streams that are deleted by then.
   if (inputs.some((it) => it.kind === "flush")) scheduleStatusReport(state, now, 0);
@@ -133,10 +120,10 @@ export function getNextStepMs(state: CoreState): number {
 /** The rows of a pull request's comment, for the destination that writes it. This runs between steps and changes nothing. */
 export function getCommentRows(
   state: CoreState,
-  { stream, message, pullRequest }: { stream: string; message: Message; pullRequest: PullRequest },
+  { stream: key, message, pullRequest }: { stream: string; message: Message; pullRequest: PullRequest },
 ): readonly CommentRow[] {
-  const known = state.delivery.streams.get(stream);
-  return known === undefined ? [] : buildCommentRows(state.delivery, { stream: known, message, pullRequest });
+  const stream = state.delivery.streams.get(key);
+  return stream === undefined ? [] : buildCommentRows(state.delivery, { stream, message, pullRequest });
 }
 
 function handleInput(state: CoreState, input: CoreInput, now: number): CoreEffect[] {
@@ -215,97 +202,11 @@ function handleTakeOver(state: CoreState, input: Extract<CoreInput, { kind: "tak
   return effects;
 }
 
-/** Records a GitRepo of another shard; `after` is null once it has left. This shard's GitRepos may gain or lose a context. */
-function updateOtherShardGitRepo(state: CoreState, uid: string, after: GitRepoRecord | null): void {
-  const before = state.gitReposElsewhere.replace(uid, after);
-  // A Notification may have got its first GitRepo, or lost its last.
-  if (!hasSameRules(before, after)) state.isReportDue = true;
-  recheckSiblings(state, before, after);
-}
-
-function handleFleetChange(state: CoreState, change: FleetChange, now: number): void {
-  if (change.kind === "put" && (change.record.kind === "GitRepo" || change.record.kind === "Cluster"))
-    recordWorkspace(state, change.record.namespace);
-  if (change.kind === "elsewhere") {
-    recordWorkspace(state, change.gitRepo.namespace);
-    updateOtherShardGitRepo(state, change.gitRepo.uid, change.gitRepo);
-    recordShardDeparture(state, change.gitRepo);
-    return handleRecordChange(state, { kind: "remove", recordKind: "GitRepo", uid: change.gitRepo.uid }, now);
-  }
-  if (change.kind === "remove" && change.recordKind === "GitRepo") {
-    dropFromHandover(state, change.uid);
-    updateOtherShardGitRepo(state, change.uid, null);
-  }
-  return handleRecordChange(state, change, now);
-}
-
-function handleRecordChange(state: CoreState, change: RecordChange, now: number): void {
-  const kind = change.kind === "put" ? change.record.kind : change.recordKind;
-  const checkedIn = detectRoutineCheckin(change, state.inventory);
-  const before = state.inventory.getRecord(change);
-  if (kind === "Cluster") recordClusterChange(state, { before, change, isRoutine: checkedIn !== null }, now);
-  state.losses.record(change, now);
-  for (const uid of state.inventory.apply(change)) {
-    state.stageResolvers.applyChange(uid, { before, change });
-    if (kind === "GitRepo") handleGitRepoChange(state, uid, now);
-    else if (kind === "Bundle" || kind === "BundleDeployment") debounceEvaluation(state, { uid, before, change }, now);
-    else if (checkedIn === null || isAwaitingCheckin(state.memories.get(uid), checkedIn)) state.toEvaluate.add(uid);
-  }
-  if (kind === "ClusterGroup") scheduleClusterCheck(state);
-  // A target may have got its first cluster, or lost its last.
-  if (kind === "ClusterGroup" || (kind === "Cluster" && checkedIn === null)) state.isReportDue = true;
-  // The inventory has no GitRepo for a cluster that has lost all its bundles.
-  if (kind === "Cluster" && change.kind === "remove")
-    for (const [uid, { absences }] of state.memories) if (absences.untargeted.length > 0) state.toEvaluate.add(uid);
-}
-
-/** Handles a GitRepo that was created, changed or deleted. */
-function handleGitRepoChange(state: CoreState, uid: string, now: number): void {
-  const after = state.inventory.view(uid)?.gitRepo ?? null;
-  const before = state.gitRepos.replace(uid, after);
-  if (isIdlePoll(state, before, after)) return;
-  state.toEvaluate.add(uid);
-  if (before === null && after !== null) recordShardArrival(state, after, now);
-  if (before !== null && after === null) keepLastLabels(state, before);
-  recheckSiblings(state, before, after);
-}
-
-function recheckSiblings(state: CoreState, before: GitRepoRecord | null, after: GitRepoRecord | null): void {
-  if (!state.isSynced || hasSameRules(before, after)) return;
-  invalidateAppNames(state, before, after);
-  // Another receiver may now report an app of an offline cluster.
-  scheduleClusterCheck(state);
-  for (const gitRepo of [before, after].filter((it) => it !== null)) {
-    recheckRules(state, gitRepo);
-    requeueGitRepos(state, findSiblingGitRepos(state, gitRepo));
-  }
-}
-
-/** True if the GitRepo was only polled again and shows nothing new. */
-function isIdlePoll({ memories }: CoreState, before: GitRepoRecord | null, after: GitRepoRecord | null): boolean {
-  if (before === null || after === null) return false;
-  const memory = memories.get(after.uid);
-  return (
-    memory !== undefined &&
-    isSameRecord({ ...before, lastPollingMs: after.lastPollingMs }, after) &&
-    recordIdlePoll(memory, after)
-  );
-}
-
-/**
- * True if no stream gains or loses its rule or GitRepo. Rules depend on a GitRepo's name, labels and repository, and groups on
- * its branch or revision. A poll changes none of these.
- */
-function hasSameRules(before: GitRepoRecord | null, after: GitRepoRecord | null): boolean {
-  if (before === null || after === null) return before === after;
-  return before.suspended === after.suspended && hasSameRuleInputs(before, after);
-}
-
 /** Schedules a new verdict on the subject of a failed message, because the message may no longer be true at its retry. */
 function requeueAfterSend(state: CoreState, { stream: key, outcome }: Extract<CoreInput, { kind: "sent" }>): void {
   const stream = state.delivery.streams.get(key);
   if (stream === undefined) return;
-  // Only a check of the clusters closes the stream of one that is back.
+  // The stream of a cluster that is online again is closed only by `checkClusters`.
   if (isClusterStream(stream.identity)) scheduleClusterCheck(state);
   else if (outcome.kind !== "delivered") state.toEvaluate.add(stream.gitRepoUid);
 }

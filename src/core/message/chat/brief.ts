@@ -19,13 +19,8 @@ import type { Message } from "../message.ts";
 import { shortenSha } from "../sentences/names.ts";
 import { listOwnPullRequests } from "../pull-request-view.ts";
 import { formatMessageSummary, getTestPrefix } from "../sentences/summary.ts";
-import {
-  type AppVerdict,
-  getMessageApps,
-  formatCauseLine,
-  formatMessageStatement,
-  getMessageVerdict,
-} from "../sentences/message-verdict.ts";
+import { type AppVerdict, getMessageApps, getMessageVerdict } from "../sentences/message-verdict.ts";
+import { formatCauseLine, formatMessageStatement } from "../sentences/message-statement.ts";
 import { workloadLinkTitle } from "../links/workload-link.ts";
 import { getRetryAdvice } from "../sentences/failure-sentence.ts";
 import { buildAppLink } from "../links/board-link.ts";

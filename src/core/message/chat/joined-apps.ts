@@ -5,7 +5,8 @@ import { unnamedStage } from "../../verdict/empty-values.ts";
 import type { NamedApp, NamedApps, NamedLocation } from "../../verdict/bundles/named-apps.ts";
 import type { Message } from "../message.ts";
 import { listLocationNames, stripAppVersion } from "../sentences/app-text.ts";
-import { getMessageApps, getMessageLocation } from "../sentences/message-verdict.ts";
+import { getMessageLocation } from "../sentences/message-statement.ts";
+import { getMessageApps } from "../sentences/message-verdict.ts";
 
 type AppWithLocation = NamedApp & { readonly on: NamedLocation };
 

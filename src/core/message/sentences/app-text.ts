@@ -152,6 +152,9 @@ export function describeMovedFolder({ from, to }: MovedFolder, gitRepo: string):
   return `Its folder moved from ${shortenName(from)} to ${shortenName(to)}, which is outside the paths of the GitRepo ${gitRepo}`;
 }
 
+/** The length of an app's or a stage's name in a line that has no space for the whole name. */
+export const shortNameMax = 30;
+
 export function shortenName(text: string): string {
   return truncate(toOneLine(text), limits.nameInTextMax);
 }
