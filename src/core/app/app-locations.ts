@@ -21,12 +21,12 @@ export interface AppOnSubset extends ClusterSubset {
 export function summarizeLocations(subsets: readonly ClusterSubset[]): NamedLocation {
   const byStage = Map.groupBy(subsets, (it) => it.stage);
   const stages = [...byStage.keys()].filter(Boolean).sort(compareStageNames);
-  const totalOf = (some: readonly ClusterSubset[]) => some.reduce((total, it) => Math.max(total, it.among?.total ?? 0), 0);
+  const getTotal = (some: readonly ClusterSubset[]) => some.reduce((total, it) => Math.max(total, it.among?.total ?? 0), 0);
   const partly = stages.flatMap((stage): PartOfStage | [] => {
     const byApp = [...Map.groupBy(byStage.get(stage) ?? [], (it) => it.among?.app).values()];
-    const partial = byApp.filter((own) => countClusters(own).count < totalOf(own)).flat();
+    const partial = byApp.filter((own) => countClusters(own).count < getTotal(own)).flat();
     const clusters = countClusters(partial);
-    return partial.length === 0 ? [] : { stage, ...clusters, total: Math.max(clusters.count, totalOf(partial)) };
+    return partial.length === 0 ? [] : { stage, ...clusters, total: Math.max(clusters.count, getTotal(partial)) };
   });
   return { stages, ...countClusters(byStage.get("") ?? []), ...(partly.length > 0 && { partly }) };
 }

@@ -38,9 +38,9 @@ export function resolveClusterStage(cluster: NamedCluster, targets: readonly Mat
   const labelled = findStageLabels(cluster).map((it) => it.text);
   if (ownLabel === "" && targets.length === 0 && !labelled.some(Boolean))
     return chooseGuess(findWeakHints(cluster).map((it) => detectStage(it.text) ?? unnamedStage));
-  const namesOf = (isOfTenant: boolean) => targets.filter((it) => it.isOfTenant === isOfTenant).map((it) => it.name);
-  const trusted = [ownLabel, ...namesOf(false), ...labelled].filter(isWellKnownStage);
-  const wellKnown = [...trusted, ...namesOf(true).filter(isWellKnownStage)];
+  const listTargetNames = (isOfTenant: boolean) => targets.filter((it) => it.isOfTenant === isOfTenant).map((it) => it.name);
+  const trusted = [ownLabel, ...listTargetNames(false), ...labelled].filter(isWellKnownStage);
+  const wellKnown = [...trusted, ...listTargetNames(true).filter(isWellKnownStage)];
   const production = wellKnown.find((it) => isProductionName(it) === true);
   const name = ownLabel || (production ?? wellKnown[0] ?? targets[0]?.name ?? "");
   if (production !== undefined) return { name, isProduction: true };

@@ -43,13 +43,13 @@ export function buildNamedApps(options: AppListOptions): NamedApps {
   const { named, moreRemoved } = isOneApp ? { named: [], moreRemoved: 0 } : selectListedApps(bundles, options, changed);
   const [sole] = isOneApp && present.length === 1 ? present : [];
   const whole = sole === undefined ? { name: apps.whole.name, bundle: wholeGitRepo } : { ...apps.getName(sole), bundle: sole };
-  const versionsOfWhole = () => excludeUnchangedJobImages(getVersions(), [...(targetBundles?.byName.values() ?? [])], changed);
+  const getGitRepoVersions = () => excludeUnchangedJobImages(getVersions(), [...(targetBundles?.byName.values() ?? [])], changed);
   const clusters = listClusterNames(rollout, named.length === 0 ? present : bundles);
   return {
     commit: key.commit,
     listed:
       named.length === 0
-        ? [addVersion(whole, isOneApp ? versionsOfWhole() : [], { ...options, changed })]
+        ? [addVersion(whole, isOneApp ? getGitRepoVersions() : [], { ...options, changed })]
         : deduplicateApps(named),
     ...(named.length > 0 && count > named.length && { more: count - named.length }),
     ...(moreRemoved > 0 && { moreRemoved }),
@@ -64,13 +64,13 @@ export function buildNamedApps(options: AppListOptions): NamedApps {
 function selectListedApps(bundles: readonly string[], options: AppListOptions, changed: readonly BundleChange[]) {
   const { listedMax = limits.namesInDescriptionMax, apps } = options;
   const { gone = [], present = [] } = Object.groupBy(bundles.toSorted(), (it) => (isRemoved(it, options) ? "gone" : "present"));
-  const keyOf = ({ name, stage }: AppName) => `${name} ${stage}`;
+  const getAppKey = ({ name, stage }: AppName) => `${name} ${stage}`;
   // After a move of its folder, an app has a removed bundle and a new one.
-  const staying = new Set(gone.length === 0 ? [] : present.map((it) => keyOf(apps.getName(it))));
+  const staying = new Set(gone.length === 0 ? [] : present.map((it) => getAppKey(apps.getName(it))));
   const removed = gone.map((it) => buildNamedApp(it, options, changed));
-  const { real = [], renamed = [] } = Object.groupBy(removed, (it) => (staying.has(keyOf(it)) ? "renamed" : "real"));
+  const { real = [], renamed = [] } = Object.groupBy(removed, (it) => (staying.has(getAppKey(it)) ? "renamed" : "real"));
   const kept = present.slice(0, listedMax).map((it) => buildNamedApp(it, options, changed));
-  const duplicates = renamed.filter((app) => kept.some((it) => keyOf(it) === keyOf(app)));
+  const duplicates = renamed.filter((app) => kept.some((it) => getAppKey(it) === getAppKey(app)));
   return { named: [...kept, ...duplicates, ...real.slice(0, listedMax)], moreRemoved: Math.max(0, real.length - listedMax) };
 }
 
@@ -170,15 +170,15 @@ function addVersion(app: NamedApp, versions: readonly Version[], history: Versio
     history.changed
       .flatMap((it) => (kind === "chart" ? getChartChanges(it) : (it.images?.filter((one) => one.name === image) ?? [])))
       .find((it) => it.after === version && it.before !== version);
-  const leading = findPrimaryVersion(app.name, versions);
+  const primary = findPrimaryVersion(app.name, versions);
   // Only a version that replaced another counts. All versions of a new app are new, so none of them stands out.
   const component = versions.find((it) => findChangeTo(it)?.before && getVersionOwner(app.name, it) !== "");
-  const isOwnChange = leading !== undefined && (leading.kind === "pin" || findChangeTo(leading) !== undefined);
+  const isOwnChange = primary !== undefined && (primary.kind === "pin" || findChangeTo(primary) !== undefined);
   // The only image in git may be that of a helper, such as a nightly Job. Its version is irrelevant to a change that did not
   // update it.
   const belongsToApp =
-    leading !== undefined && (leading.kind === "chart" || leading.name === "" || filterByAppName(app.name, [leading]).length > 0);
-  const chosen = isOwnChange ? leading : (component ?? (belongsToApp ? leading : undefined));
+    primary !== undefined && (primary.kind === "chart" || primary.name === "" || filterByAppName(app.name, [primary]).length > 0);
+  const chosen = isOwnChange ? primary : (component ?? (belongsToApp ? primary : undefined));
   const shown = chosen && addVersionOwner(app.name, chosen, versions);
   const before = chosen && findChangeTo(chosen)?.before;
   if (chosen === undefined || shown === undefined) return app;

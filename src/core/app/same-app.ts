@@ -48,8 +48,10 @@ export function splitSourceName(source: Pick<AppSource, "gitRepo">): readonly st
  * GitRepos whose guessed app has the same name.
  */
 export function groupGitReposByApp<Member extends AppSource>(sources: readonly Member[]): NamedSource<Member>[][] {
-  const staged = new Set([...Map.groupBy(sources, getFoldersKey)].filter(([, same]) => hasRevisions(same)).map(([key]) => key));
-  const guessed = groupBySharedKeys(sources, (it) => guessGroupKeys(it, staged)).flatMap((members, index) => {
+  const foldersWithRevisions = new Set(
+    [...Map.groupBy(sources, getFoldersKey)].filter(([, same]) => hasRevisions(same)).map(([key]) => key),
+  );
+  const guessed = groupBySharedKeys(sources, (it) => guessGroupKeys(it, foldersWithRevisions)).flatMap((members, index) => {
     const name = guessAppName(members);
     return members.map((source) => ({ source, index, name }));
   });
@@ -112,7 +114,7 @@ function hasRevisions(sources: readonly AppSource[]): boolean {
 }
 
 /** Two GitRepos that have one of these keys in common are stages of one app. */
-function guessGroupKeys(source: AppSource, staged: ReadonlySet<string>): readonly string[] {
+function guessGroupKeys(source: AppSource, foldersWithRevisions: ReadonlySet<string>): readonly string[] {
   const { namespace, gitRepo, repo, paths = [], labels } = source;
   const kind = getHelmOpName(gitRepo) === null ? "GitRepo" : "HelmOp";
   const repository = [getSourceTenant(source), parseRepositoryKey(repo) || namespace];
@@ -121,7 +123,7 @@ function guessGroupKeys(source: AppSource, staged: ReadonlySet<string>): readonl
   const baseName = (word ? [...word.before, ...word.after] : words).join("-");
   const folders = paths.map((it) => findStageFolder(it)?.pattern ?? maskStageFolder(it, labels?.stage));
   const keys = {
-    revisions: staged.has(getFoldersKey(source)) && [getFoldersKey(source)],
+    revisions: foldersWithRevisions.has(getFoldersKey(source)) && [getFoldersKey(source)],
     folders: folders.some((it) => it.includes("*")) && [...repository, folders.toSorted()],
     nameAndFolders: [...repository, paths.toSorted(), baseName],
     nameInRepository: baseName !== "" && word?.isCertain !== false && [...repository, namespace, baseName],
@@ -168,7 +170,7 @@ export function subtractWords(words: readonly string[], taken: readonly string[]
 }
 
 /** Groups the items that share a key, directly or through other items (union-find). Each group keeps the items' order. */
-export function groupBySharedKeys<Item>(items: readonly Item[], keysOf: (item: Item) => readonly string[]): Item[][] {
+export function groupBySharedKeys<Item>(items: readonly Item[], getKeys: (item: Item) => readonly string[]): Item[][] {
   const parents = items.map((_, index) => index);
   const findRoot = (start: number) => {
     let index = start;
@@ -181,7 +183,7 @@ export function groupBySharedKeys<Item>(items: readonly Item[], keysOf: (item: I
   };
   const lastWithKey = new Map<string, number>();
   for (const [index, item] of items.entries())
-    for (const key of keysOf(item)) {
+    for (const key of getKeys(item)) {
       parents[findRoot(index)] = findRoot(lastWithKey.get(key) ?? index);
       lastWithKey.set(key, index);
     }

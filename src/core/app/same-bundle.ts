@@ -110,11 +110,11 @@ function getGroupKeys({ source, folder, own, isRelease }: ProvisionalName<Bundle
  * Merges groups that share only a folder's name if their clusters are disjoint, as in a layout with a folder for each cluster.
  */
 function mergeDisjointGroups<Member extends ProvisionalName<BundleSource>>(groups: readonly Member[][]): readonly Member[][] {
-  const keyOf = (group: readonly Member[]) =>
+  const getMergeKey = (group: readonly Member[]) =>
     group[0]?.own.name && group.every((it) => !it.isRelease)
       ? `${getRepositoryScope(group[0].source)} ${group[0].own.name}`
       : group;
-  return [...Map.groupBy(groups, keyOf).values()].flatMap((same) => {
+  return [...Map.groupBy(groups, getMergeKey).values()].flatMap((same) => {
     const each = same.length === 1 ? [] : same.map((group) => [...new Set(group.flatMap((it) => it.source.clusterKeys()))]);
     const areDisjoint = each.every((it) => it.length > 0) && new Set(each.flat()).size === each.flat().length;
     return areDisjoint ? [same.flat()] : same;

@@ -19,10 +19,10 @@ interface ProductionSource {
   readonly production?: (() => ProductionByBundle) | undefined;
 }
 
-interface Guesses<Whole, Part> {
+interface Guesses<GitRepo, Bundle> {
   /** Both lists have a group for each app. */
-  readonly gitRepos: readonly (readonly NamedSource<Whole>[])[];
-  readonly bundles: readonly (readonly NamedSource<Part>[])[];
+  readonly gitRepos: readonly (readonly NamedSource<GitRepo>[])[];
+  readonly bundles: readonly (readonly NamedSource<Bundle>[])[];
 }
 
 /** True if any value is true, false if all are false, and otherwise undefined. */
@@ -32,10 +32,10 @@ export function isAnyProduction(values: readonly (boolean | undefined)[]): boole
 }
 
 /** Removes the unverified stages that would wrongly classify the guessed apps as non-production. */
-export function dropUnverifiedStages<Whole extends AppSource & ProductionSource, Part extends BundleSource & ProductionSource>({
-  gitRepos,
-  bundles,
-}: Guesses<Whole, Part>): Guesses<Whole, Part> {
+export function dropUnverifiedStages<
+  GitRepo extends AppSource & ProductionSource,
+  Bundle extends BundleSource & ProductionSource,
+>({ gitRepos, bundles }: Guesses<GitRepo, Bundle>): Guesses<GitRepo, Bundle> {
   const verified = new Set(bundles.flatMap(findVerifiedBundles));
   const bundlesByGitRepo = Map.groupBy(bundles.flat(), (it) => getSourceKey(it.source));
   const unstaged = new Set(
@@ -47,11 +47,11 @@ export function dropUnverifiedStages<Whole extends AppSource & ProductionSource,
       )
       .map((it) => getSourceKey(it.source)),
   );
-  const resolveGitRepoApp = ({ source, app }: NamedSource<Whole>): AppName => {
+  const resolveGitRepoApp = ({ source, app }: NamedSource<GitRepo>): AppName => {
     if (!unstaged.has(getSourceKey(source))) return app;
     return { name: source.labels?.app ?? restoreFullName(app, [getObjectName(source.gitRepo)]) };
   };
-  const resolveBundleApp = (named: NamedSource<Part>): AppName => {
+  const resolveBundleApp = (named: NamedSource<Bundle>): AppName => {
     const { source, app } = named;
     const { bundle, gitRepoApp, production } = source;
     if (verified.has(named)) return unstaged.has(getSourceKey(source)) ? { stage: gitRepoApp.stage, ...app } : app;
@@ -85,7 +85,9 @@ function restoreFullName({ name }: AppName, candidates: readonly string[]): stri
 }
 
 /** The GitRepos of one app whose stage is unverified, based on their names and `paths`. */
-function findUnverifiedGitRepos<Whole extends AppSource>(same: readonly NamedSource<Whole>[]): readonly NamedSource<Whole>[] {
+function findUnverifiedGitRepos<GitRepo extends AppSource>(
+  same: readonly NamedSource<GitRepo>[],
+): readonly NamedSource<GitRepo>[] {
   const hasStages = areSeveralStages(same.map((it) => it.app.stage));
   return same.filter(({ source: { labels, paths = [] }, app: { name, stage = "" } }) => {
     if (!isBeforeProduction(stage) || labels?.stage !== undefined) return false;
@@ -96,14 +98,14 @@ function findUnverifiedGitRepos<Whole extends AppSource>(same: readonly NamedSou
 }
 
 /** The bundles of one app whose stage is verified by a sibling or a folder. That stage may be their GitRepo's. */
-function findVerifiedBundles<Part extends BundleSource>(same: readonly NamedSource<Part>[]): readonly NamedSource<Part>[] {
-  const stageOf = ({ source, app }: NamedSource<Part>) => app.stage ?? source.gitRepoApp.stage;
-  const hasStages = areSeveralStages(same.map(stageOf));
+function findVerifiedBundles<Bundle extends BundleSource>(same: readonly NamedSource<Bundle>[]): readonly NamedSource<Bundle>[] {
+  const getStage = ({ source, app }: NamedSource<Bundle>) => app.stage ?? source.gitRepoApp.stage;
+  const hasStages = areSeveralStages(same.map(getStage));
   return same.filter((it) => {
-    if (!isBeforeProduction(stageOf(it))) return false;
+    if (!isBeforeProduction(getStage(it))) return false;
     // Unrelated GitRepos often have a release of the same name, such as `redis`. That does not verify an ambiguous word in their
     // names.
-    return (hasStages && (it.app.stage !== undefined || isUnambiguousStage(stageOf(it)))) || isInStageFolder(it.source);
+    return (hasStages && (it.app.stage !== undefined || isUnambiguousStage(getStage(it)))) || isInStageFolder(it.source);
   });
 }
 

@@ -44,13 +44,13 @@ export function findStageInPaths(
   paths: readonly string[],
   { hasSiblings }: { readonly hasSiblings: boolean },
 ): string | undefined {
-  const stageIn = (path: string) =>
+  const listStagesInPath = (path: string) =>
     path.split("/").flatMap((folder, index, folders) => {
       const parts = splitStageName(folder);
       const isInStagesFolder = parts?.baseName === "" && isStageParentFolder(folders[index - 1] ?? "");
       return parts?.isLast === true && (hasSiblings || parts.isUnambiguous || isInStagesFolder) ? parts.stage : [];
     });
-  const named = paths.map((it) => stageIn(it).at(-1));
+  const named = paths.map((it) => listStagesInPath(it).at(-1));
   // If the app has other stages, a folder that names no stage is shared by them. Otherwise it may hold the apps of any stage.
   const [stage, ...others] = new Set(hasSiblings ? named.filter((it) => it !== undefined) : named);
   return others.length === 0 ? stage : undefined;

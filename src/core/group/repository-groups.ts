@@ -36,10 +36,10 @@ export class RepositoryGroups {
   /** Records a GitRepo's verdicts and returns the uids of the changed groups. A poll that shows nothing new changes none. */
   put(gitRepoUid: string, { group, evaluated }: Membership): readonly string[] {
     const leftGroups = this.#groupUids.get(gitRepoUid) === group.uid ? [] : this.remove(gitRepoUid);
-    const known = this.#groups.get(group.uid) ?? { group, members: new Map<string, readonly EvaluatedMember[]>() };
-    const isSame = isSameEvaluation(known.members.get(gitRepoUid) ?? [], evaluated);
-    known.members.set(gitRepoUid, evaluated);
-    this.#groups.set(group.uid, known);
+    const entry = this.#groups.get(group.uid) ?? { group, members: new Map<string, readonly EvaluatedMember[]>() };
+    const isSame = isSameEvaluation(entry.members.get(gitRepoUid) ?? [], evaluated);
+    entry.members.set(gitRepoUid, evaluated);
+    this.#groups.set(group.uid, entry);
     this.#groupUids.set(gitRepoUid, group.uid);
     return isSame ? leftGroups : [...leftGroups, group.uid];
   }
@@ -54,9 +54,9 @@ export class RepositoryGroups {
     const uid = this.#groupUids.get(gitRepoUid);
     if (uid === undefined) return [];
     this.#groupUids.delete(gitRepoUid);
-    const known = this.#groups.get(uid);
-    known?.members.delete(gitRepoUid);
-    if (known?.members.size === 0) this.#groups.delete(uid);
+    const entry = this.#groups.get(uid);
+    entry?.members.delete(gitRepoUid);
+    if (entry?.members.size === 0) this.#groups.delete(uid);
     return [uid];
   }
 

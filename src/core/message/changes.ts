@@ -45,7 +45,7 @@ export function computeChangesSince(
       now?.record === undefined ||
       !hasOnlyChildChanges({ ...now, record: now.record }, { before, isChanged: (it) => all.has(it) }),
   );
-  const addPlaces = (change: BundleChange): BundleChange => {
+  const addChangedClusters = (change: BundleChange): BundleChange => {
     const { before, now: { facts, clusters } = {} } = revised.find((it) => it.before.name === change.name) ?? {};
     const places = selectChangedClusters(before, facts && { facts, clusters: clusters ?? (() => []) });
     return places === undefined ? change : { ...change, places };
@@ -54,8 +54,8 @@ export function computeChangesSince(
     added: sortAndLimit(added.map(({ facts }) => buildBundleChange({ name: facts.name, after: facts }))),
     changed: sortAndLimit(
       changed.map(({ before, now }) => buildBundleChange({ name: before.name, before, after: now?.facts })),
-    ).map(addPlaces),
-    removed: sortAndLimit(removed.map(({ before }) => buildBundleChange({ name: before.name, before }))).map(addPlaces),
+    ).map(addChangedClusters),
+    removed: sortAndLimit(removed.map(({ before }) => buildBundleChange({ name: before.name, before }))).map(addChangedClusters),
     addedCount: added.length,
     changedCount: changed.length,
     removedCount: removed.length,

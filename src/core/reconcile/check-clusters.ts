@@ -26,11 +26,11 @@ export function recordClusterChange(state: CoreState, { before, change, isRoutin
   const { clusterWatch } = state;
   if (!isRoutine || clusterWatch.late.has(before?.uid ?? "")) scheduleClusterCheck(state);
   if (before?.kind !== "Cluster" || state.delivery.shard !== "") return;
-  const known = state.inventory.cluster(before.namespace, before.name) ?? before;
+  const current = state.inventory.cluster(before.namespace, before.name) ?? before;
   const after =
-    change.kind === "put" && change.record.kind === "Cluster" ? mergeEarlierCheckins(change.record, known) : undefined;
-  if (after === undefined || after.lastSeenMs < known.lastSeenMs) clusterWatch.heardMs.delete(before.uid);
-  else if (after.lastSeenMs > known.lastSeenMs) clusterWatch.heardMs.set(before.uid, now);
+    change.kind === "put" && change.record.kind === "Cluster" ? mergeEarlierCheckins(change.record, current) : undefined;
+  if (after === undefined || after.lastSeenMs < current.lastSeenMs) clusterWatch.heardMs.delete(before.uid);
+  else if (after.lastSeenMs > current.lastSeenMs) clusterWatch.heardMs.set(before.uid, now);
   if (state.isSynced && isRegistered(before) && !(after && isRegistered(after)))
     clusterWatch.departures.push({ cluster: before, apps: createClusterAppFinder(state, now)(before) });
 }

@@ -187,8 +187,8 @@ function updateGroupMember(state: CoreState, gitRepo: GitRepoRecord, evaluated: 
 }
 
 function getOrRestoreMemory(state: CoreState, gitRepo: GitRepoRecord): RolloutMemory {
-  const known = state.memories.get(gitRepo.uid);
-  if (known !== undefined) return known;
+  const cached = state.memories.get(gitRepo.uid);
+  if (cached !== undefined) return cached;
   const memory = restoreGitRepoMemory(state, gitRepo) ?? newMemory();
   state.memories.set(gitRepo.uid, memory);
   return memory;

@@ -20,15 +20,15 @@ import { reportGroup } from "../reports/report.ts";
  * O(members × rules).
  */
 export function decideGroup(state: CoreState, uid: string, now: number): CoreEffect[] {
-  const known = state.repositoryGroups.get(uid);
-  if (known === null) {
+  const membership = state.repositoryGroups.get(uid);
+  if (membership === null) {
     state.wakes.delete(uid);
     return [];
   }
   const effects: CoreEffect[] = [];
   let wakeAtMs = Infinity;
-  for (const [, evaluated] of Map.groupBy([...known.members.values()].flat(), getRuleKey)) {
-    const result = reconcileGroupStream(state, { evaluated, known }, now);
+  for (const [, evaluated] of Map.groupBy([...membership.members.values()].flat(), getRuleKey)) {
+    const result = reconcileGroupStream(state, { ...membership, evaluated }, now);
     effects.push(...result.effects);
     wakeAtMs = Math.min(wakeAtMs, result.wakeAtMs);
   }
@@ -42,7 +42,7 @@ export function decideGroup(state: CoreState, uid: string, now: number): CoreEff
  */
 function reconcileGroupStream(
   state: CoreState,
-  { evaluated, known: { group, members } }: { evaluated: readonly EvaluatedMember[]; known: GroupWithMembers },
+  { group, members, evaluated }: GroupWithMembers & { evaluated: readonly EvaluatedMember[] },
   now: number,
 ): { wakeAtMs: number; effects: CoreEffect[] } {
   const [first] = evaluated.toSorted((one, other) => (one.rollout.gitRepo.name < other.rollout.gitRepo.name ? -1 : 1));
@@ -55,8 +55,9 @@ function reconcileGroupStream(
   );
   if (rollout === null) return { wakeAtMs: Infinity, effects: withdrawGroupMessages(state, { ...first, group }, now) };
   const memory = serializeMemberMemories(evaluated, now);
-  const known = findGroupStream(state, { ...first, group });
-  const relation = known === undefined ? "same" : compareToAbandonedCommit(known, { members, commit: rollout.key.commit }, graph);
+  const existing = findGroupStream(state, { ...first, group });
+  const relation =
+    existing === undefined ? "same" : compareToAbandonedCommit(existing, { members, commit: rollout.key.commit }, graph);
   if (relation === "unknownYet") return { wakeAtMs: Infinity, effects: withdrawGroupMessages(state, { ...first, group }, now) };
   const isDeserted = relation === "behind";
   const { effects, isReportDue, wakeAtMs } = reportGroup(state, { rule, rollout, memory, graph, isDeserted }, now);

@@ -110,13 +110,13 @@ function createLossAnnotator(state: CoreState, view: GitRepoView): (loss: Untarg
  * The first call costs O(the BundleDeployments of those GitRepos).
  */
 function createAppPresenceCheck(state: CoreState, view: GitRepoView): (location: DeploymentLocation) => boolean {
-  const keysOf = (named: GitRepoView) =>
+  const listAppKeys = (named: GitRepoView) =>
     [...named.bundleDeployments.values()].filter((it) => !it.deleting).map(createAppKeyBuilder(named));
-  const keyOf = createAppKeyBuilder(view);
+  const getAppKey = createAppKeyBuilder(view);
   let present: ReadonlySet<string> | undefined;
   return (location) => {
-    present ??= new Set([...listRepositoryViews(state, view), ...findOtherStages(state, view)].flatMap(keysOf));
-    return present.has(keyOf(location));
+    present ??= new Set([...listRepositoryViews(state, view), ...findOtherStages(state, view)].flatMap(listAppKeys));
+    return present.has(getAppKey(location));
   };
 }
 

@@ -47,8 +47,10 @@ export function createAppClusterLookup(
       targets.key,
       location,
     ].join("\n");
-    const keysIn = (it: GitRepoView) => groupClustersByLocation(it, getStageResolver(state, it, targets)).get(location) ?? [];
-    const clusters = state.stageResolvers.appClusters.get(key) ?? new Set(listRepositoryViews(state, view).flatMap(keysIn));
+    const listClusterKeys = (it: GitRepoView) =>
+      groupClustersByLocation(it, getStageResolver(state, it, targets)).get(location) ?? [];
+    const clusters =
+      state.stageResolvers.appClusters.get(key) ?? new Set(listRepositoryViews(state, view).flatMap(listClusterKeys));
     state.stageResolvers.appClusters.set(key, clusters);
     return clusters;
   };

@@ -109,10 +109,10 @@ export class Losses {
 
   #recordPrevious(cluster: ClusterRecord, ms: number): void {
     this.relabelledMs = ms;
-    const known = this.getPrevious(cluster);
+    const recorded = this.getPrevious(cluster);
     const previous =
-      known !== undefined && ms - known.ms <= oneChangeMs
-        ? known
+      recorded !== undefined && ms - recorded.ms <= oneChangeMs
+        ? recorded
         : { cluster, groups: this.#inventory.getClusterGroups(cluster) };
     this.#previous.set(toObjectKey(cluster.namespace, cluster.name), { ...previous, ms });
   }

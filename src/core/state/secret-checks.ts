@@ -59,13 +59,13 @@ export class SecretChecks {
   ): readonly { readonly before: SecretCheck | null; readonly after: SecretCheck }[] {
     this.#isInFlight = false;
     const changes = [...results].flatMap(([key, result]) => {
-      const known = this.#states.get(key);
-      if (known === undefined) return [];
-      const before = known.check;
+      const tracked = this.#states.get(key);
+      if (tracked === undefined) return [];
+      const before = tracked.check;
       // An outage of the API server proves nothing about a Secret, so the last real result stays.
       const after = result.kind === "unknown" ? (before ?? result) : result;
-      known.check = after;
-      known.dueMs = now + (result.kind === "usable" ? recheckMs : recheckFailedMs);
+      tracked.check = after;
+      tracked.dueMs = now + (result.kind === "usable" ? recheckMs : recheckFailedMs);
       return JSON.stringify(before) === JSON.stringify(after) ? [] : { before, after };
     });
     this.#schedule();
@@ -74,10 +74,10 @@ export class SecretChecks {
 
   /** Reads the need again soon, because a message has just failed for one of its Secrets. */
   recheckSoon({ key }: SecretNeed, now: number): void {
-    const known = this.#states.get(key);
-    if (known === undefined) return;
-    known.dueMs = Math.min(known.dueMs, now + recheckFailedMs);
-    this.#dueMs = Math.min(this.#dueMs, known.dueMs);
+    const tracked = this.#states.get(key);
+    if (tracked === undefined) return;
+    tracked.dueMs = Math.min(tracked.dueMs, now + recheckFailedMs);
+    this.#dueMs = Math.min(this.#dueMs, tracked.dueMs);
   }
 
   #schedule(): void {

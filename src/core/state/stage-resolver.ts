@@ -102,10 +102,10 @@ export class StageResolver implements StageFinder {
   /** The value of `Rollout.stages`, with only the stages that pass `isCounted`. */
   getTargetStages(requested: string, isCounted?: (stage: Stage) => boolean): Omit<TargetStages<never>, "verdicts"> {
     const target = this.#configured.has(requested) ? requested : "";
-    const kept = (stages: readonly Stage[] = []) => (isCounted === undefined ? stages : stages.filter(isCounted));
+    const filterCounted = (stages: readonly Stage[] = []) => (isCounted === undefined ? stages : stages.filter(isCounted));
     return {
-      all: kept(this.listForTarget(target)),
-      listForBundle: (bundle) => kept(this.#stages.get(target)?.get(bundle)),
+      all: filterCounted(this.listForTarget(target)),
+      listForBundle: (bundle) => filterCounted(this.#stages.get(target)?.get(bundle)),
       hasCluster: (stage) => this.listNamespaceStages().has(stage),
     };
   }
@@ -155,12 +155,12 @@ export class StageResolver implements StageFinder {
     for (const deployment of view.bundleDeployments.values()) {
       const target = matchTarget(deployment)?.target;
       if (target === undefined) continue;
-      const ofTarget = found.get(target) ?? new Map<string, Set<Stage>>();
-      const stages = ofTarget.get(deployment.bundleName) ?? new Set<Stage>();
-      found.set(target, ofTarget.set(deployment.bundleName, stages.add(this.getStage(deployment, target))));
+      const byBundle = found.get(target) ?? new Map<string, Set<Stage>>();
+      const stages = byBundle.get(deployment.bundleName) ?? new Set<Stage>();
+      found.set(target, byBundle.set(deployment.bundleName, stages.add(this.getStage(deployment, target))));
     }
-    const listed = (stages: Set<Stage>) => (stages.size === 1 ? [...stages] : listDistinctStages(stages));
-    return new Map([...found].map(([target, all]) => [target, new Map([...all].map(([name, it]) => [name, listed(it)]))]));
+    const toList = (stages: Set<Stage>) => (stages.size === 1 ? [...stages] : listDistinctStages(stages));
+    return new Map([...found].map(([target, all]) => [target, new Map([...all].map(([name, it]) => [name, toList(it)]))]));
   }
 }
 

@@ -28,7 +28,7 @@ interface BriefParts extends Pick<Brief, "headline" | "cause" | "links"> {
 
 /** Shortens the parts of a message until they fit. The list of apps is shortened first, and then links are dropped. */
 export function fitBrief(parts: BriefParts): Pick<Brief, "headline" | "cause" | "links" | "names"> {
-  const [headline, cause] = [cutEscaped(parts.headline, headlineMax), cutEscaped(parts.cause, causeMax)];
+  const [headline, cause] = [truncateEscaped(parts.headline, headlineMax), truncateEscaped(parts.cause, causeMax)];
   let available = briefMax - escapedLength(headline) - escapedLength(cause);
   const links: Brief["links"] = [];
   for (const link of parts.links) {
@@ -46,7 +46,7 @@ function fitNames({ names, nameCount }: BriefParts, available: number): string {
   return formatNameList(fitting, nameCount, fitting.length);
 }
 
-function cutEscaped(text: string, max: number): string {
+function truncateEscaped(text: string, max: number): string {
   let kept = text;
   for (let length = Math.min(max, text.length); escapedLength(kept) > max; length -= 1) kept = truncate(text, length);
   return kept;

@@ -17,12 +17,12 @@ export function formatAnnouncement(
   pullRequest: PullRequestPeople,
 ): string {
   const sorted = sortRowsByTarget(rows, targets);
-  const alarming = sorted.filter((it) => it.needsAnnouncement);
-  if (alarming.length === 0) throw new RangeError("An announcement needs an alarming row");
-  const [cause] = alarming.flatMap((it) => describeRowCause(it) ?? []);
+  const announced = sorted.filter((it) => it.needsAnnouncement);
+  if (announced.length === 0) throw new RangeError("An announcement needs an alarming row");
+  const [cause] = announced.flatMap((it) => describeRowCause(it) ?? []);
   return [
     marker,
-    `${formatMention(pullRequest)}${installation === "" ? "" : `(${formatMarkdownName(installation)}) `}${formatVerdictLine(sorted, alarming)}`,
+    `${formatMention(pullRequest)}${installation === "" ? "" : `(${formatMarkdownName(installation)}) `}${formatVerdictLine(sorted, announced)}`,
     ...(cause === undefined ? [] : [formatQuotedCause(cause)]),
     "",
     "<sub>Signalman's comment above shows the current state.</sub>",

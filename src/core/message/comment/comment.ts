@@ -36,8 +36,8 @@ export interface Comment {
  * rows and errors are omitted, failed rows last, and a line counts them.
  */
 export function formatCommentBody({ marker, installation = "", rows, targets }: Comment): string {
-  const { quiet, concerned: affected } = splitRows(sortRowsByStage(sortRowsByTarget(rows, targets)));
-  const verdict = formatRowsVerdict({ quiet, concerned: affected });
+  const { collapsed, affected } = splitRows(sortRowsByStage(sortRowsByTarget(rows, targets)));
+  const verdict = formatRowsVerdict({ collapsed, affected });
   const heading = `### ${verdict}${installation === "" ? "" : ` · ${formatMarkdownName(installation)}`}`;
   const budget = new LengthBudget(limits.commentBodyMax - marker.length - heading.length - reservedForNotes);
   const fitNotes = (notes: readonly string[], what: string) => {
@@ -68,7 +68,7 @@ export function formatCommentBody({ marker, installation = "", rows, targets }: 
     ...fitNotes(formatOtherFailureNotes(affected, getRowName), "remark"),
     ...(isExpanded || table.length === 0 ? [] : [formatDetailsBlock("Clusters", table.join("\n"))]),
     ...formatOmittedNote(affected.length - shown.size, "row"),
-    ...(quiet.length > 0 ? formatUnchangedRows(quiet, budget) : []),
+    ...(collapsed.length > 0 ? formatUnchangedRows(collapsed, budget) : []),
     formatFooter([...facts, "kept up to date by Signalman"]),
   ].join("\n");
 }
@@ -78,19 +78,19 @@ export function formatCommentVerdict({ rows, targets }: Pick<Comment, "rows" | "
   return formatRowsVerdict(splitRows(sortRowsByStage(sortRowsByTarget(rows, targets))));
 }
 
-function formatRowsVerdict({ quiet, concerned: affected }: ReturnType<typeof splitRows>): string {
-  return formatVerdictLine(affected.length > 0 ? affected : quiet);
+function formatRowsVerdict({ collapsed, affected }: ReturnType<typeof splitRows>): string {
+  return formatVerdictLine(affected.length > 0 ? affected : collapsed);
 }
 
 /**
- * Splits the rows into those that are shown and those that are collapsed (`quiet`). The targets of a GitRepo stay together,
+ * Splits the rows into those that the pull request affects and those that are collapsed. The targets of a GitRepo stay together,
  * because a reader would think that the rollout has not reached a target that is missing.
  */
-function splitRows(rows: readonly CommentRow[]): Record<"quiet" | "concerned", readonly CommentRow[]> {
+function splitRows(rows: readonly CommentRow[]): Record<"collapsed" | "affected", readonly CommentRow[]> {
   const isCrowded = new Set(rows.filter(isUndecided).map((row) => row.gitRepo)).size > undecidedShownMax;
-  const isQuiet = (row: CommentRow) => (isUndecided(row) ? isCrowded : !row.changed && !alwaysShown.has(row.state));
-  const gitRepos = new Set(rows.filter((row) => !isQuiet(row)).map((row) => row.gitRepo));
-  return { quiet: rows.filter((it) => !gitRepos.has(it.gitRepo)), concerned: rows.filter((it) => gitRepos.has(it.gitRepo)) };
+  const mayCollapse = (row: CommentRow) => (isUndecided(row) ? isCrowded : !row.changed && !alwaysShown.has(row.state));
+  const gitRepos = new Set(rows.filter((row) => !mayCollapse(row)).map((row) => row.gitRepo));
+  return { collapsed: rows.filter((it) => !gitRepos.has(it.gitRepo)), affected: rows.filter((it) => gitRepos.has(it.gitRepo)) };
 }
 
 function formatFooter(facts: readonly string[]): string {
