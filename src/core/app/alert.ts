@@ -28,10 +28,10 @@ export function computeDesiredAlert(open: Alert | undefined, inputs: AlertInputs
   if (health.kind !== "failed") return open === undefined || isSeenHealthy(open, inputs) ? undefined : open;
   const staysDown = open?.harm === "down" && health.harm === "edited" && !isSeenRunning(open, inputs);
   const before = open === undefined ? [] : open.clusters;
-  const now = bundle.clusters().flatMap((it) => (it.status === "failed" ? toShortHash(it.key) : []));
-  const clusters = [...new Set([...(before ?? []), ...now])];
+  const failedNow = bundle.clusters().flatMap((it) => (it.status === "failed" ? toShortHash(it.key) : []));
+  const clusters = [...new Set([...(before ?? []), ...failedNow])];
   // A failure that names no cluster, or very many, counts for all clusters.
-  const appliesToAll = before === undefined || now.length === 0 || clusters.length > limits.listedClustersMax;
+  const appliesToAll = before === undefined || failedNow.length === 0 || clusters.length > limits.listedClustersMax;
   return { harm: staysDown ? "down" : health.harm, ...(!appliesToAll && { clusters }) };
 }
 

@@ -46,13 +46,10 @@ function countClusters(all: readonly (ClusterSubset | ClusterCount)[]): ClusterC
  */
 export function mergeLocations(all: readonly NamedLocation[]): NamedLocation | undefined {
   const stages = all.flatMap((it) => it.stages);
-  const parts = [
-    ...Map.groupBy(
-      all.flatMap((it) => it.partly ?? []),
-      (it) => it.stage,
-    ),
-  ];
-  if (parts.some(([stage, own]) => own.length < stages.filter((it) => it === stage).length)) return undefined;
+  const allParts = all.flatMap((it) => it.partly ?? []);
+  const parts = [...Map.groupBy(allParts, (it) => it.stage)];
+  const isAlsoReportedWhole = parts.some(([stage, own]) => own.length < stages.filter((it) => it === stage).length);
+  if (isAlsoReportedWhole) return undefined;
   const partly = parts
     .map(([stage, own]) => ({ stage, ...countClusters(own), total: Math.max(...own.map((it) => it.total)) }))
     .filter((it) => it.count < it.total);
@@ -63,7 +60,7 @@ export function mergeLocations(all: readonly NamedLocation[]): NamedLocation | u
 export function mergeAppSubsets(apps: readonly AppOnSubset[]): NamedApp {
   const [{ app }] = apps as [AppOnSubset];
   const { version: _version, before: _before, of: _of, isSetInValues: _isSetInValues, keepsVersion: _keeps, ...rest } = app;
-  const bare = { ...rest, ...(apps.every((it) => it.app.keepsVersion) && { keepsVersion: true as const }) };
+  const unversioned = { ...rest, ...(apps.every((it) => it.app.keepsVersion) && { keepsVersion: true as const }) };
   const byVersion = Map.groupBy(apps, (it) => JSON.stringify([it.app.version, it.app.of]));
   const versions = [...byVersion.values()]
     .map(toStageVersion)
@@ -71,14 +68,14 @@ export function mergeAppSubsets(apps: readonly AppOnSubset[]): NamedApp {
   const [only] = versions.length === 1 ? versions : [];
   if (only !== undefined) {
     const { stages: _stages, ...version } = only;
-    return { ...bare, ...version };
+    return { ...unversioned, ...version };
   }
   // A stage whose clusters differ has no version.
   const isUniform = (stage: string) => versions.filter((it) => it.stages.includes(stage)).length === 1;
   const byStage = versions
     .map((it) => ({ ...it, stages: it.stages.filter(isUniform) }))
     .filter((it) => it.version !== undefined && it.stages.length > 0);
-  return byStage.length > 0 && apps.every((it) => it.stage !== "") ? { ...bare, byStage } : bare;
+  return byStage.length > 0 && apps.every((it) => it.stage !== "") ? { ...unversioned, byStage } : unversioned;
 }
 
 /** The previous version is included only if all subsets had it. */

@@ -14,7 +14,7 @@ import { getGitRepoApp, computeAppNames } from "./name.ts";
  * |-----------------------------------|--------------------------------------------------------------------|
  * | what is it called, and its stage? | name.ts, with same-app.ts, same-bundle.ts, folder.ts and stage.ts  |
  * | which stage does a cluster give?  | cluster-stage.ts                                                   |
- * | which number is its version?      | version.ts chooses among those that bundle-versions.ts finds           |
+ * | which number is its version?      | version.ts chooses among those that bundle-versions.ts finds       |
  * | is it healthy now?                | health.ts                                                          |
  * | which alert should be open?       | alert.ts                                                           |
  * | which changes were its own?       | changes.ts                                                         |
@@ -51,7 +51,7 @@ export function createAppResolver(
   const { gitRepo } = rollout;
   const { app: whole, bundleApps } = isNamed(gitRepo) ? gitRepo : computeNamesFromRollout(rollout, ledger);
   const isLabelled = readStageLabels(gitRepo)?.app !== undefined;
-  const isDivided = bundleApps.hasSeveralBundles || ledger.hasHadSeveralBundles === true;
+  const hasSeveralApps = bundleApps.hasSeveralBundles || ledger.hasHadSeveralBundles === true;
   // `bundleApps` was computed before this ledger read the commit's files, so it misses the new folders until the next evaluation.
   const newFolders = (ledger.truncatedFolders ?? []).filter((it) => !bundleApps.cutFolders.includes(it));
   const isNotCreated = (bundle: string) => {
@@ -60,16 +60,18 @@ export function createAppResolver(
     return createdBundles.length > 0 && createdBundles.every((it) => it !== bundle && it.startsWith(`${gitRepo.name}-`));
   };
   const getOwnName = (bundle: string, previous?: AppName) => {
-    const isOutdated = isDivided && newFolders.some((it) => computeBundleName(gitRepo.name, it) === bundle);
+    const isOutdated = hasSeveralApps && newFolders.some((it) => computeBundleName(gitRepo.name, it) === bundle);
     const known = isOutdated ? undefined : (bundleApps.byName.get(bundle) ?? previous);
-    return known ?? (isDivided || isNotCreated(bundle) ? deriveNameFromFolder(bundle, gitRepo, ledger) : { name: whole.name });
+    return (
+      known ?? (hasSeveralApps || isNotCreated(bundle) ? deriveNameFromFolder(bundle, gitRepo, ledger) : { name: whole.name })
+    );
   };
   const getName = (bundle: string, previous?: AppName) => (isLabelled ? { name: whole.name } : getOwnName(bundle, previous));
   const getIdentity: AppResolver["getIdentity"] = ({ name: bundle, releaseNamespace: namespace = "", labels }) => {
     const { name, stage = whole.stage } = getName(bundle);
     return { bundle, name, namespace, ...(stage && { stage }), ...(labels && { labels }) };
   };
-  return { whole, isOneApp: isLabelled || !isDivided, isNotCreated, getName, getOwnName, getIdentity };
+  return { whole, isOneApp: isLabelled || !hasSeveralApps, isNotCreated, getName, getOwnName, getIdentity };
 }
 
 /** The app of an existing Bundle, with the stage from its own name or from its GitRepo. */

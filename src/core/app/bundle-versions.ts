@@ -23,8 +23,10 @@ export function createVersionFinder(sources: Sources): (facts: BundleFacts) => r
   const tags = new Map(listUnconfirmedTags(sources).map((it) => [it.name, markSetInValues(it.tags, it.name, sources.rollout)]));
   const pin = getPinnedVersion(sources.rollout);
   // All bundles share the GitRepo's pin, so the pin is shown only for a bundle that has no version of its own.
-  return (facts) =>
-    [normalizeVersions([...(tags.get(facts.name) ?? []), ...getTargetVersions(facts)])].find((it) => it.length > 0) ?? pin;
+  return (facts) => {
+    const own = normalizeVersions([...(tags.get(facts.name) ?? []), ...getTargetVersions(facts)]);
+    return own.length > 0 ? own : pin;
+  };
 }
 
 /**
@@ -52,6 +54,7 @@ function getTaggedImageName({ name, releaseName, taggedImage, versions = {} }: B
   return [releaseName, ...charts].includes(short) || `-${name}`.endsWith(`-${short}`) ? short : "";
 }
 
+/** The tags in Helm values of the bundles whose running images were not read. */
 export function listUnconfirmedTags(sources: Sources): readonly BundleTags[] {
   return listValueTags(sources).filter(
     (it) => listRunningImages(sources.rollout.targetBundles?.byName.get(it.name)?.facts).length === 0,

@@ -50,12 +50,13 @@ interface BundleInstance extends StageVerdict {
 /** The alerts of a GitRepo that should be open. `open` are the currently open alerts. */
 export function computeFailingApps(open: readonly FailingApp[], inputs: GaugeInputs): readonly FailingApp[] {
   const openByBundle = Map.groupBy(open, (it) => it.bundle);
-  const failed = inputs.stageVerdicts.flatMap(({ rollout, isOccupied }) =>
-    [...(isOccupied ? (rollout.targetBundles?.byName ?? []) : [])].flatMap(([name, it]) => (it.failed === undefined ? [] : name)),
-  );
-  const bundles = [...new Set([...openByBundle.keys(), ...failed])].filter((it) => it !== "").sort();
+  const failed = inputs.stageVerdicts
+    .filter((it) => it.isOccupied)
+    .flatMap((it) => [...(it.rollout.targetBundles?.byName ?? [])])
+    .flatMap(([name, bundle]) => (bundle.failed === undefined ? [] : name));
+  const bundles = [...new Set([...openByBundle.keys(), ...failed])].filter((it) => it !== wholeGitRepo).sort();
   return [
-    ...computeBlockedSeries(openByBundle.get("") ?? [], inputs),
+    ...computeBlockedSeries(openByBundle.get(wholeGitRepo) ?? [], inputs),
     ...bundles.flatMap((it) => computeBundleSeries(it, openByBundle.get(it) ?? [], inputs)),
   ];
 }
@@ -99,27 +100,23 @@ function computeBundleSeries(
   });
   // Fleet may still be removing the bundle.
   if (instances.length === 0) return stageVerdicts.every((it) => hasLeftTarget(name, it.rollout)) ? [] : open;
-  const labelled = instances.map((instance) => ({ unit: instance, labels: buildSeriesLabels(instance, apps) }));
-  const findHome = (it: FailingApp) =>
-    labelled.find(({ labels }) => labels.target === it.target && labels.stage === it.stage)?.unit;
+  const labelled = instances.map((instance) => ({ instance, labels: buildSeriesLabels(instance, apps) }));
+  const findOwnInstance = (it: FailingApp) =>
+    labelled.find(({ labels }) => labels.target === it.target && labels.stage === it.stage)?.instance;
   const isReplaced = (it: FailingApp) =>
     it.isProduction === false &&
-    labelled.some(({ unit: instance, labels }) => labels.isProduction === true && hasSeriesFailure(instance, it, findHome(it)));
+    labelled.some(({ instance, labels }) => labels.isProduction === true && hasSeriesFailure(instance, it, findOwnInstance(it)));
   const kept = open
     .filter((it) => !isReplaced(it))
-    .flatMap((it) => updateSeries(it, { home: findHome(it), instances, timer }) ?? []);
-  const opened = labelled.flatMap(({ unit: instance, labels }) => {
-    const due =
-      instance.isOccupied && kept.every((it) => findHome(it) !== instance)
-        ? computeInstanceAlert(instance, undefined, timer)
-        : undefined;
-    return due === undefined ||
-      isCovered(
-        instance,
-        kept.filter((it) => it.harm === due.harm),
-      )
-      ? []
-      : { ...labels, ...due, ...(instance.bundle.failed && computeExtent({ ...instance, due, timer }, instance.bundle.failed)) };
+    .flatMap((it) => updateSeries(it, { ownInstance: findOwnInstance(it), instances, timer }) ?? []);
+  const opened = labelled.flatMap(({ instance, labels }) => {
+    if (!instance.isOccupied || kept.some((it) => findOwnInstance(it) === instance)) return [];
+    const due = computeInstanceAlert(instance, undefined, timer);
+    if (due === undefined) return [];
+    const sameSeverity = kept.filter((it) => it.harm === due.harm);
+    if (isCovered(instance, sameSeverity)) return [];
+    const { failed } = instance.bundle;
+    return { ...labels, ...due, ...(failed && computeExtent({ ...instance, due, timer }, failed)) };
   });
   return [...kept, ...opened];
 }
@@ -134,14 +131,14 @@ function buildSeriesLabels({ target, rollout, bundle }: BundleInstance, apps: Ap
 }
 
 /**
- * True if the instance has the failure that the series represents. A failure without clusters belongs only to `home`, if that
- * exists.
+ * True if the instance has the failure that the series represents. A failure without clusters belongs only to the series' `ownInstance`, if
+ * that exists.
  */
-function hasSeriesFailure(instance: BundleInstance, { clusters }: FailingApp, home = instance): boolean {
+function hasSeriesFailure(instance: BundleInstance, { clusters }: FailingApp, ownInstance = instance): boolean {
   const { bundle } = instance;
-  if (clusters === undefined) return home === instance && bundle.failed !== undefined;
-  const own = new Set(clusters);
-  return bundle.clusters().some((it) => it.status === "failed" && own.has(toShortHash(it.key)));
+  if (clusters === undefined) return ownInstance === instance && bundle.failed !== undefined;
+  const hashes = new Set(clusters);
+  return bundle.clusters().some((it) => it.status === "failed" && hashes.has(toShortHash(it.key)));
 }
 
 function computeInstanceAlert(
@@ -158,39 +155,41 @@ function applyAlertToSeries(
   failing: BundleInstance & { readonly due: Alert; readonly timer: WakeTimer },
 ): FailingApp {
   const { bundle, due } = failing;
-  const known = { ...series, harm: due.harm, clusters: due.clusters, ...shrinkExtent(series, failing) };
+  const updated = { ...series, harm: due.harm, clusters: due.clusters, ...shrinkExtent(series, failing) };
   const isOtherSeverity = due.harm !== series.harm;
-  if (bundle.failed === undefined || !(isOtherSeverity || hasFailureWorsened(known, failing))) return known;
+  if (bundle.failed === undefined || !(isOtherSeverity || hasFailureWorsened(updated, failing))) return updated;
   const escalations = isOtherSeverity || due.harm !== "down" ? undefined : incrementEscalations(series.escalations);
-  return { ...known, ...computeExtent(failing, bundle.failed), escalations };
+  return { ...updated, ...computeExtent(failing, bundle.failed), escalations };
 }
 
 interface SeriesLocation {
   /** The instance that currently has the series' target and stage. */
-  readonly home: BundleInstance | undefined;
+  readonly ownInstance: BundleInstance | undefined;
   readonly instances: readonly BundleInstance[];
   readonly timer: WakeTimer;
 }
 
 /**
- * The next state of an open series; undefined if it is resolved. It stays open while `home` needs an alert, or while one of its
+ * The next state of an open series; undefined if it is resolved. It stays open while `ownInstance` needs an alert, or while one of its
  * clusters is unhealthy.
  */
-function updateSeries(series: FailingApp, { home, instances, timer }: SeriesLocation): FailingApp | undefined {
-  const due = home && computeInstanceAlert(home, series, timer);
-  if (home !== undefined && due !== undefined) return applyAlertToSeries(series, { ...home, due, timer });
-  if (home !== undefined && series.clusters === undefined) return undefined;
-  const own = series.clusters && new Set(series.clusters);
-  const others = instances.filter((it) => it !== home);
+function updateSeries(series: FailingApp, { ownInstance, instances, timer }: SeriesLocation): FailingApp | undefined {
+  const due = ownInstance && computeInstanceAlert(ownInstance, series, timer);
+  if (ownInstance !== undefined && due !== undefined) return applyAlertToSeries(series, { ...ownInstance, due, timer });
+  if (ownInstance !== undefined && series.clusters === undefined) return undefined;
+  const hashes = series.clusters && new Set(series.clusters);
+  const others = instances.filter((it) => it !== ownInstance);
   const unhealthy = others.flatMap(({ bundle, timing: { settleMs } }) => {
     const isUnhealthy = (it: BundleOnCluster) => !timer.hasPassed((series.harm === "edited" ? it.okMs : it.runsMs) + settleMs);
     return bundle
       .clusters()
-      .flatMap((it) => (isUnhealthy(it) ? [toShortHash(it.key)].filter((key) => own?.has(key) !== false) : []));
+      .filter(isUnhealthy)
+      .map((it) => toShortHash(it.key))
+      .filter((hash) => hashes === undefined || hashes.has(hash));
   });
   if (unhealthy.length > 0) return { ...series, clusters: unhealthy };
   // An error of the Bundle itself has no cluster.
-  return own === undefined && others.some((it) => computeInstanceAlert(it, series, timer) !== undefined) ? series : undefined;
+  return hashes === undefined && others.some((it) => computeInstanceAlert(it, series, timer) !== undefined) ? series : undefined;
 }
 
 /** True if other series cover all clusters on which the instance fails. */

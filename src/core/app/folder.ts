@@ -12,7 +12,8 @@ const innerFolders = /^(?:app|base|charts?|configs?|crds?|deploy|deployment|helm
 
 /**
  * Returns a function that removes the GitRepo's name, and the common parent folder of `paths`, from a Bundle's name. A name that
- * Fleet has truncated is restored if its folder is among `paths` or `folders`.
+ * Fleet has truncated is restored if its folder is among `paths` or `folders`. For the GitRepo `shop` with the path `apps`, the
+ * Bundle `shop-apps-cart` gives `cart`.
  */
 export function createNameShortener(
   { name: gitRepo, paths = [] }: { readonly name: string; readonly paths?: GitRepoRecord["paths"] | undefined },
@@ -24,10 +25,12 @@ export function createNameShortener(
   const prefixes = common.map((_, index) => `${common.slice(0, index + 1).join("-")}-`);
   const untruncated = new Map([...paths, ...folders].map((it) => [computeBundleName(gitRepo, it), toSlug(`${gitRepo}-${it}`)]));
   return (bundle) => {
-    const whole =
-      untruncated.get(bundle) ?? bundle.replace(isTruncatedBundleName(bundle) ? /-[0-9a-f]{5}$/ : /-[0-9a-f]{8}$/, "");
-    const rests = prefixes.filter((it) => whole.startsWith(it)).map((it) => whole.slice(it.length).replace(outerFolders, ""));
-    return rests.findLast((it) => !innerFolders.test(it)) ?? whole;
+    const hashSuffix = isTruncatedBundleName(bundle) ? /-[0-9a-f]{5}$/ : /-[0-9a-f]{8}$/;
+    const whole = untruncated.get(bundle) ?? bundle.replace(hashSuffix, "");
+    const candidates = prefixes
+      .filter((it) => whole.startsWith(it))
+      .map((it) => whole.slice(it.length).replace(outerFolders, ""));
+    return candidates.findLast((it) => !innerFolders.test(it)) ?? whole;
   };
 }
 
@@ -56,8 +59,9 @@ export function parseAppFolder(bundle: BundleNames, paths: readonly string[] = [
   // Below `clusters`, a folder such as `prod-harbour` is more often a cluster than a stage with an app in it.
   const isInStage = parent !== "clusters" && isStageParentFolder(parent) && splitStageName(word) !== undefined;
   if (!isInStage) return { name: shortName };
-  const { baseName = rest.join("-"), stage = word } = [splitStageName(shortName)].find((it) => it?.stage.startsWith(word)) ?? {};
-  return { name: baseName, stage };
+  // The stage may have several words, as in `prod-eu-shop`.
+  const parts = splitStageName(shortName);
+  return parts?.stage.startsWith(word) ? { name: parts.baseName, stage: parts.stage } : { name: rest.join("-"), stage: word };
 }
 
 /**

@@ -178,16 +178,18 @@ function addVersion(app: NamedApp, versions: readonly Version[], history: Versio
   // update it.
   const belongsToApp =
     primary !== undefined && (primary.kind === "chart" || primary.name === "" || filterByAppName(app.name, [primary]).length > 0);
-  const chosen = isOwnChange ? primary : (component ?? (belongsToApp ? primary : undefined));
-  const shown = chosen && addVersionOwner(app.name, chosen, versions);
-  const before = chosen && findChangeTo(chosen)?.before;
-  if (chosen === undefined || shown === undefined) return app;
+  const fallback = belongsToApp ? primary : undefined;
+  const chosen = isOwnChange ? primary : (component ?? fallback);
+  if (chosen === undefined) return app;
+  const shown = addVersionOwner(app.name, chosen, versions);
+  if (shown === undefined) return app;
+  const before = findChangeTo(chosen)?.before;
   return { ...app, ...shown, ...(before && { before }), ...(keepsVersion(chosen, history) && { keepsVersion: true }) };
 }
 
 /**
- * A change may not list the tags of Helm values, so such a tag must also be known from before. After another commit,
- * `previousTags` can have the tags of a change that has not run.
+ * True if the app has changed, but its version has not. A change may not list the tags of Helm values, so such a tag must also be
+ * in `previousTags`. Those count only if Fleet's commit changed the bundle: otherwise they may be from a change that has not run.
  */
 function keepsVersion(
   { kind, version, isSetInValues }: Version,

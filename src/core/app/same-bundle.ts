@@ -110,13 +110,16 @@ function getGroupKeys({ source, folder, own, isRelease }: ProvisionalName<Bundle
  * Merges groups that share only a folder's name if their clusters are disjoint, as in a layout with a folder for each cluster.
  */
 function mergeDisjointGroups<Member extends ProvisionalName<BundleSource>>(groups: readonly Member[][]): readonly Member[][] {
+  // A group that must not be merged is its own key.
   const getMergeKey = (group: readonly Member[]) =>
     group[0]?.own.name && group.every((it) => !it.isRelease)
       ? `${getRepositoryScope(group[0].source)} ${group[0].own.name}`
       : group;
   return [...Map.groupBy(groups, getMergeKey).values()].flatMap((same) => {
-    const each = same.length === 1 ? [] : same.map((group) => [...new Set(group.flatMap((it) => it.source.clusterKeys()))]);
-    const areDisjoint = each.every((it) => it.length > 0) && new Set(each.flat()).size === each.flat().length;
+    const clustersByGroup =
+      same.length === 1 ? [] : same.map((group) => [...new Set(group.flatMap((it) => it.source.clusterKeys()))]);
+    const clusters = clustersByGroup.flat();
+    const areDisjoint = clustersByGroup.every((it) => it.length > 0) && new Set(clusters).size === clusters.length;
     return areDisjoint ? [same.flat()] : same;
   });
 }
@@ -207,11 +210,12 @@ function splitCollidingBundles<Member extends ProvisionalName<BundleSource>>(
   const groups: { readonly members: Member[]; readonly locations: Set<string> }[] = [];
   for (const { member, location } of located) {
     const locations = member.source.clusterKeys().map((it) => `${it} ${location}`);
-    const group = groups.find((it) => locations.every((one) => !it.locations.has(one))) ?? {
-      members: [],
-      locations: new Set<string>(),
-    };
-    if (group.members.push(member) === 1) groups.push(group);
+    let group = groups.find((it) => locations.every((one) => !it.locations.has(one)));
+    if (group === undefined) {
+      group = { members: [], locations: new Set() };
+      groups.push(group);
+    }
+    group.members.push(member);
     for (const it of locations) group.locations.add(it);
   }
   return groups.map((it) => it.members);

@@ -83,9 +83,12 @@ interface StageInputs {
  * because `named` is verified there (stage-guesses.ts).
  */
 export function resolveStage({ target, named = "", cluster = unnamedClusterStage }: StageInputs): Stage {
-  const votes = [isProductionName(target), isProductionName(named) ?? cluster.isProduction];
-  const isProduction = votes.includes(true) || !votes.includes(false);
-  const name = named === "" || votes[0] !== undefined ? target : named;
+  const isTargetProduction = isProductionName(target);
+  const isOtherwiseProduction = isProductionName(named) ?? cluster.isProduction;
+  const isUnclassified = isTargetProduction === undefined && isOtherwiseProduction === undefined;
+  const isProduction = isTargetProduction === true || isOtherwiseProduction === true || isUnclassified;
+  const isTargetAStage = isTargetProduction !== undefined;
+  const name = named === "" || isTargetAStage ? target : named;
   return name === "" && cluster.name !== "" ? { name: cluster.name, isProduction, isOfCluster: true } : { name, isProduction };
 }
 

@@ -23,6 +23,7 @@ export function combineRollouts(
   const atCommit = sorted.filter((it) => it.key.commit === commit);
   const gitRepos = countGitRepos(sorted, commit);
   const failed = findFailedMember(atCommit, gitRepos);
+  const changed = atCommit.filter((it) => it.changed);
   return {
     gitRepo: {
       ...first.gitRepo,
@@ -49,9 +50,8 @@ export function combineRollouts(
     failure: failed?.failure ?? null,
     clusters: countClusters(sorted.map((it) => it.clusters)),
     bundles: sum(sorted, (it) => it.bundles),
-    changed: atCommit.some((it) => it.changed),
-    ...(atCommit.some((it) => it.changed) &&
-      atCommit.every((it) => !it.changed || it.isChangeInherited === true) && { isChangeInherited: true }),
+    changed: changed.length > 0,
+    ...(changed.length > 0 && changed.every((it) => it.isChangeInherited === true) && { isChangeInherited: true }),
     startedMs: Math.min(...atCommit.map((it) => it.startedMs)),
     wanted: atCommit.every((it) => it.wanted),
     gitRepos,
@@ -66,9 +66,11 @@ export function combineRollouts(
 function findFailedMember(members: readonly Rollout[], { total, ready, failed }: GitRepoCounts): Rollout | null {
   const failing = members.filter((it) => it.phase === "failed");
   const own = failing.find((it) => it.failure?.standingSinceMs === undefined);
+  if (own !== undefined) return own;
+  if (ready + failed !== total) return null;
   // The newest failure is the one that may not have been reported yet.
   const [newest] = failing.toSorted((a, b) => (b.failure?.standingSinceMs ?? 0) - (a.failure?.standingSinceMs ?? 0));
-  return own ?? (ready + failed === total ? newest : null) ?? null;
+  return newest ?? null;
 }
 
 /**
@@ -112,8 +114,8 @@ function countGitRepos(members: readonly Rollout[], commit: string): GitRepoCoun
 }
 
 function countClusters(counts: readonly ClusterCounts[]): ClusterCounts {
-  const names = (of: (it: ClusterCounts) => readonly string[]) =>
-    [...new Set(counts.flatMap(of))].toSorted().slice(0, limits.listedClustersMax);
+  const names = (read: (it: ClusterCounts) => readonly string[]) =>
+    [...new Set(counts.flatMap(read))].toSorted().slice(0, limits.listedClustersMax);
   return {
     total: sum(counts, (it) => it.total),
     ready: sum(counts, (it) => it.ready),
@@ -128,6 +130,6 @@ function countClusters(counts: readonly ClusterCounts[]): ClusterCounts {
   };
 }
 
-function sum<T>(list: readonly T[], of: (it: T) => number): number {
-  return list.reduce((total, it) => total + of(it), 0);
+function sum<T>(list: readonly T[], read: (it: T) => number): number {
+  return list.reduce((total, it) => total + read(it), 0);
 }

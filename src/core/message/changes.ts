@@ -46,8 +46,8 @@ export function computeChangesSince(
       !hasOnlyChildChanges({ ...now, record: now.record }, { before, isChanged: (it) => all.has(it) }),
   );
   const addChangedClusters = (change: BundleChange): BundleChange => {
-    const { before, now: { facts, clusters } = {} } = revised.find((it) => it.before.name === change.name) ?? {};
-    const places = selectChangedClusters(before, facts && { facts, clusters: clusters ?? (() => []) });
+    const { before, now } = revised.find((it) => it.before.name === change.name) ?? {};
+    const places = selectChangedClusters(before, now && { facts: now.facts, clusters: now.clusters ?? (() => []) });
     return places === undefined ? change : { ...change, places };
   };
   return {
@@ -122,12 +122,8 @@ export function listImageChanges(before: readonly Version[], after: readonly Ver
   const formatUniqueVersions = (side: readonly Version[], other: readonly Version[], name: string) => {
     const listVersions = (all: readonly Version[]) =>
       all.filter((it) => it.kind === "image" && it.name === name).map((it) => it.version);
-    return truncate(
-      listVersions(side)
-        .filter((it) => !listVersions(other).includes(it))
-        .join(", "),
-      limits.nameInTextMax,
-    );
+    const unique = listVersions(side).filter((it) => !listVersions(other).includes(it));
+    return truncate(unique.join(", "), limits.nameInTextMax);
   };
   return [...new Set(after.map((it) => it.name))]
     .map((name) => ({

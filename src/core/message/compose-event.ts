@@ -29,7 +29,6 @@ const noClusters = { total: 0, ready: 0, failed: 0, offline: 0, paused: 0, updat
 export function composeEventMessage(content: EventContent, now: number): Message {
   const gitRepo = toMessageGitRepo(content.gitRepo ?? noGitRepo);
   const failure = shortenError(content.failure, messageTextMax);
-  const hasFailed = content.event === "BundleFailed" || content.event === "BundleDrifted" || isRepositoryFailure(content.event);
   return {
     id: "",
     sequence: 0,
@@ -48,25 +47,29 @@ export function composeEventMessage(content: EventContent, now: number): Message
     ...(content.bundle !== undefined && { bundle: content.bundle }),
     rollout: {
       key: content.key ?? { gitRepoUid: gitRepo.uid, commit: unknownCommit, generation: 0, forceSyncGeneration: 0 },
-      phase: content.event.endsWith("Removed")
-        ? "removed"
-        : hasFailed
-          ? "failed"
-          : content.event === "BundleDeployed"
-            ? "ready"
-            : "deploying",
+      phase: getEventPhase(content.event),
       applied: content.bundle !== undefined,
       confirming: false,
       changed: content.bundle !== undefined,
       clusters: { ...noClusters, offlineNames: [], pausedNames: [], failedNames: [], updatingNames: [] },
       bundles: 0,
       startedMs: content.startedMs,
-      failure: hasFailed ? buildFailure(content, failure) : null,
+      failure: isFailureEvent(content.event) ? buildFailure(content, failure) : null,
       waitingFor: [],
     },
     pullRequests: [],
     commitResults: [],
   };
+}
+
+function getEventPhase(event: EventType): Message["rollout"]["phase"] {
+  if (event.endsWith("Removed")) return "removed";
+  if (isFailureEvent(event)) return "failed";
+  return event === "BundleDeployed" ? "ready" : "deploying";
+}
+
+function isFailureEvent(event: EventType): boolean {
+  return event === "BundleFailed" || event === "BundleDrifted" || isRepositoryFailure(event);
 }
 
 /** True for the events that report that Fleet is not getting commits from the repository. */

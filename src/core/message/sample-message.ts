@@ -23,14 +23,13 @@ const allReady: ClusterCounts = {
   updatingNames: [],
 };
 
+const sampleError =
+  'cannot patch "web" with kind Deployment: Deployment.apps "web" is invalid: spec.selector: field is immutable';
+
 const createSampleFailure = (bundle: string): NonNullable<MessageRollout["failure"]> => ({
   kind: "cluster",
-  message: 'cannot patch "web" with kind Deployment: Deployment.apps "web" is invalid: spec.selector: field is immutable',
-  clusters: ["c1", "c7"].map((cluster) => ({
-    cluster,
-    bundle,
-    message: 'cannot patch "web" with kind Deployment: Deployment.apps "web" is invalid: spec.selector: field is immutable',
-  })),
+  message: sampleError,
+  clusters: ["c1", "c7"].map((cluster) => ({ cluster, bundle, message: sampleError })),
 });
 
 const createSampleChanges = (bundle: string): RolloutChanges => ({

@@ -25,5 +25,6 @@ export function createStageFilter(rule: Rule, stages: readonly Stage[]): ((stage
     cached.set(stage, result);
     return result;
   };
-  return new Set(stages.map(isAccepted)).size === 2 ? isAccepted : undefined;
+  const acceptsOnlySome = new Set(stages.map(isAccepted)).size === 2;
+  return acceptsOnlySome ? isAccepted : undefined;
 }

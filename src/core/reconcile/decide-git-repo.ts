@@ -107,11 +107,9 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
   const events = reportOtherEvents(state, { view, memory, rules, evaluator }, now);
   // Evaluating the stages takes as long again, so the next pause begins later.
   if (evaluator.hasEvaluatedStages) state.evaluatedMs.set(uid, now + getPauseMs(observed));
+  const nextWakeMs = Math.min(wakeAtMs, evaluator.wakeAtMs, gaugeWakeAtMs, absenceWakeAtMs, events.wakeAtMs);
   // Everything due was just evaluated. Wake strictly later, or the loop would spin.
-  state.wakes.set(
-    uid,
-    Math.max(Math.min(wakeAtMs, evaluator.wakeAtMs, gaugeWakeAtMs, absenceWakeAtMs, events.wakeAtMs), now + 1),
-  );
+  state.wakes.set(uid, Math.max(nextWakeMs, now + 1));
   return [...effects, ...events.effects];
 }
 
@@ -141,15 +139,17 @@ function listOrderedRules(state: CoreState, view: GitRepoView): { rules: readonl
   return { rules: rules.sort((one, other) => Number(isHistoryRule(one)) - Number(isHistoryRule(other))), muted };
 }
 
+interface OtherEventSources {
+  readonly view: GitRepoView;
+  readonly memory: RolloutMemory;
+  readonly rules: readonly Rule[];
+  readonly evaluator: GitRepoEvaluator;
+}
+
 /** Reports the GitRepo's events that are not about its rollout. */
 function reportOtherEvents(
   state: CoreState,
-  {
-    view,
-    memory,
-    rules,
-    evaluator,
-  }: { view: GitRepoView; memory: RolloutMemory; rules: readonly Rule[]; evaluator: GitRepoEvaluator },
+  { view, memory, rules, evaluator }: OtherEventSources,
   now: number,
 ): { wakeAtMs: number; effects: CoreEffect[] } {
   const { gitRepo } = view;

@@ -19,7 +19,7 @@ interface TrackedGitRepo {
   readonly memory: RolloutMemory;
 }
 
-type Deleted = Absences["deleted"][number];
+type ManualDeletion = Absences["deleted"][number];
 
 /** Like `updateMemory`, with the tombstones of manually deleted Bundles. A CLI command that has no watch passes no `lost`. */
 export function trackWithTombstones(tracked: TrackedGitRepo, lost: LostObjects | undefined, now: number): void {
@@ -34,9 +34,10 @@ export function trackWithTombstones(tracked: TrackedGitRepo, lost: LostObjects |
   );
   updateMemory(memory, view, now);
   const isJobDone = memory.appliedMs !== Infinity && !awaitsForcedSync(view);
-  const undecided = memory.absences.deleted.filter((it) => !isJobDone || it.attempt === getAttemptKey(view));
-  if (undecided.length === memory.absences.deleted.length) return;
-  syncTombstones(tracked, undecided);
+  // A Job that has completed since the deletion would have recreated the Bundle if git still defined it.
+  const stillDefined = memory.absences.deleted.filter((it) => !isJobDone || it.attempt === getAttemptKey(view));
+  if (stillDefined.length === memory.absences.deleted.length) return;
+  syncTombstones(tracked, stillDefined);
   updateMemory(memory, view, now);
 }
 
@@ -57,7 +58,7 @@ function getAttemptKey({ gitRepo }: GitRepoView): string {
 }
 
 /** The Bundles whose deletion began after the last Job had ended, while no further Job was due. */
-function findManualDeletions({ view, memory }: TrackedGitRepo, lost: LostObjects): readonly Deleted[] {
+function findManualDeletions({ view, memory }: TrackedGitRepo, lost: LostObjects): readonly ManualDeletion[] {
   const { gitRepo, jobs, bundleDeployments } = view;
   if (lost.bundles.length === 0 || getHelmOpName(gitRepo.name) !== null) return [];
   const isSameAttempt = memory.key?.commit === gitRepo.commit && memory.key.generation === gitRepo.generation;
@@ -76,7 +77,7 @@ function findManualDeletions({ view, memory }: TrackedGitRepo, lost: LostObjects
 /** The keys of the clusters that have lost all other bundles of the GitRepo because their labels or groups changed. */
 function findUntargetedClusters(
   { view, memory: { absences } }: TrackedGitRepo,
-  deleted: readonly Deleted[],
+  deleted: readonly ManualDeletion[],
 ): ReadonlySet<string> {
   // If the watch of BundleDeployments is ahead, those that are deleted with their Bundle briefly look untargeted.
   const deletionsMs = new Map(deleted.map((it) => [it.bundle.name, it.deletionMs]));
@@ -94,7 +95,11 @@ function findUntargetedClusters(
  * Restricts the deleted Bundle to the clusters that should still have it. Empty if there are none, or if Fleet has recreated the
  * Bundle.
  */
-function filterStillMissing(deleted: Deleted, view: GitRepoView, untargeted: ReadonlySet<string>): readonly Deleted[] {
+function filterStillMissing(
+  deleted: ManualDeletion,
+  view: GitRepoView,
+  untargeted: ReadonlySet<string>,
+): readonly ManualDeletion[] {
   const { name, uid } = deleted.bundle;
   const isBack = [...view.bundles.values()].some((it) => it.name === name && it.uid !== uid);
   const deployments = deleted.deployments.filter(
@@ -107,7 +112,7 @@ function filterStillMissing(deleted: Deleted, view: GitRepoView, untargeted: Rea
 /**
  * Sets the GitRepo's deleted Bundles. Their tombstones are inserted again, because Fleet's last changes may have replaced them.
  */
-function syncTombstones({ inventory, view, memory }: TrackedGitRepo, deleted: readonly Deleted[]): void {
+function syncTombstones({ inventory, view, memory }: TrackedGitRepo, deleted: readonly ManualDeletion[]): void {
   const before = memory.absences.deleted;
   const kept = new Set(deleted.flatMap(listUids));
   for (const uid of before.flatMap(listUids)) if (!kept.has(uid)) removeRecord(inventory, uid);

@@ -61,9 +61,9 @@ export function updateFailingApps(state: CoreState, { gitRepo, memory, evaluator
     return (byStage.length > 0 ? byStage : [whole]).map((rollout) => ({ ...fields, rollout, isOccupied }));
   });
   const timer = new WakeTimer(now);
-  const after = targetVerdicts
-    .slice(0, 1)
-    .flatMap(({ rollout }) => computeFailingApps(before, { stageVerdicts, apps: createAppResolver(rollout, {}), timer }));
+  // All targets have the same app names, so any rollout can supply them.
+  const [first] = targetVerdicts;
+  const after = first ? computeFailingApps(before, { stageVerdicts, apps: createAppResolver(first.rollout, {}), timer }) : [];
   failingApps.set(gitRepo.uid, after);
   if (!isSameValue(before, after)) recordFailingApps(memory, serializeApps(after));
   return timer.nextMs;

@@ -46,7 +46,7 @@ export class GitRepoEvaluator {
   readonly #explain: WorkloadExplainer;
   readonly #evaluations = new Map<string, ReadonlyMap<string, RolloutEvaluation>>();
   /** By the key of the configured targets. */
-  readonly #shared = new Map<string, EvaluationCache>();
+  readonly #sharedCaches = new Map<string, EvaluationCache>();
 
   constructor(state: CoreState, gitRepo: GitRepoWithRules, now: number) {
     this.#state = state;
@@ -81,7 +81,7 @@ export class GitRepoEvaluator {
 
   /** True if the clusters were evaluated together, and also by stage. */
   get hasEvaluatedStages(): boolean {
-    return this.#shared.size > 0 && this.#evaluations.size > 1;
+    return this.#sharedCaches.size > 0 && this.#evaluations.size > 1;
   }
 
   getResolver(targets: TargetSet): StageResolver {
@@ -107,13 +107,15 @@ export class GitRepoEvaluator {
     };
   }
 
+  /** The unnamed target's rollout for each stage of its clusters, by the stage's name. Empty for any other target. */
   #evaluateStages(
-    { targets: configured, target, readsWorkloads }: VerdictRequest,
+    { targets: requested, target, readsWorkloads }: VerdictRequest,
     resolver: StageResolver,
   ): ReadonlyMap<string, Rollout> {
     const { clusterStages, hasOthers } = resolver;
-    if (target !== "" || configured.configured !== undefined || clusterStages.length === 0) return new Map();
-    const targets = addStageTargets(configured, clusterStages);
+    const isAlreadySplit = requested.configured !== undefined;
+    if (target !== "" || isAlreadySplit || clusterStages.length === 0) return new Map();
+    const targets = addStageTargets(requested, clusterStages);
     const names = hasOthers ? [...clusterStages, ""] : clusterStages;
     return new Map(names.map((it) => [it, this.evaluate({ targets, target: it, readsWorkloads }).rollout]));
   }
@@ -121,13 +123,15 @@ export class GitRepoEvaluator {
   #getEvaluation(request: VerdictRequest, resolver: StageResolver): RolloutEvaluation {
     const { targets, target, isCounted, readsWorkloads } = request;
     // If all clusters have one stage, the verdict on all of them is that stage's.
-    if (targets.configured?.targets.length === 1 && targets.targets.length === 2 && resolver.onlyStage === target)
-      return this.#getEvaluation({ ...request, targets: targets.configured, target: "" }, resolver);
+    const { configured } = targets;
+    const hasOneStageTarget = configured?.targets.length === 1 && targets.targets.length === 2;
+    if (hasOneStageTarget && resolver.onlyStage === target)
+      return this.#getEvaluation({ ...request, targets: configured, target: "" }, resolver);
     const counted = isCounted && [target, ...resolver.listForTarget(target).map((it) => (isCounted(it) ? it.name : uncounted))];
     const key = counted === undefined ? targets.key : [targets.key, ...counted].join("\n");
     const evaluations =
       this.#evaluations.get(key) ??
-      this.#evaluatePartition(excludeUncounted(this.getPartition(targets), request), this.#getShared(targets, resolver));
+      this.#evaluatePartition(excludeUncounted(this.getPartition(targets), request), this.#getSharedCache(targets, resolver));
     this.#evaluations.set(key, evaluations);
     const found = evaluations.get(target);
     if (found === undefined) throw new Error(`target "${target}" is missing from the rule's target set`);
@@ -138,11 +142,11 @@ export class GitRepoEvaluator {
    * Stages have the settings of the unnamed target. So if that is the only configured target, all its partitions share their
    * work.
    */
-  #getShared({ configured, ...own }: TargetSet, { clusterStages }: StageResolver): EvaluationCache | undefined {
+  #getSharedCache({ configured, ...own }: TargetSet, { clusterStages }: StageResolver): EvaluationCache | undefined {
     const { key, targets } = configured ?? own;
     if (targets.length > 1 || clusterStages.length < 2) return undefined;
-    const shared = this.#shared.get(key) ?? new EvaluationCache(this.#now);
-    this.#shared.set(key, shared);
+    const shared = this.#sharedCaches.get(key) ?? new EvaluationCache(this.#now);
+    this.#sharedCaches.set(key, shared);
     return shared;
   }
 
@@ -165,7 +169,7 @@ export class GitRepoEvaluator {
     );
     if (head === null) return evaluations;
     recordBranchHead(memory, head);
-    this.#shared.clear();
+    this.#sharedCaches.clear();
     return evaluateTargets(partition, now);
   }
 }

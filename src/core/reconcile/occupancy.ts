@@ -45,13 +45,13 @@ export function computeOccupancy(state: CoreState, inputs: OccupancyInputs, now:
   const untilMs = state.losses.relabelledMs + leavingClusterMs;
   if (now < untilMs && opensUnnamedTarget(inputs, findStream(""))) return { kind: "unsettled", untilMs };
   if (clusters.total > 0 || !hasSeveralTargets(rule.targets)) return { kind: "occupied", rollout, eachCluster: listClusters };
-  const isKept = (name: string) => phase === "failed" && hasLostBundles(name, findStream(name), partition);
-  if (isKept(target)) return markFailedOn(findLostClusters(target, partition), rollout);
+  const hasFailureEmptied = (name: string) => phase === "failed" && hasLostBundles(name, findStream(name), partition);
+  if (hasFailureEmptied(target)) return markFailedOn(findLostClusters(target, partition), rollout);
   const reasons = phase === "failed" ? [] : waitingFor.filter(({ code }) => code !== "NoTargets");
   if (reasons.some(({ code }) => reasonCodes[code].work !== "proof")) return { kind: "unsettled" };
   // The histories of its previous stages show that the GitRepo has left them.
   const isShownAsRemoved = isHistoryRule(rule) && phase !== "failed" && partition.memory.absences.untargeted.length > 0;
-  const isNowhere = partition.view.bundleDeployments.size === 0 && !rule.targets.targets.some((it) => isKept(it.name));
+  const isNowhere = partition.view.bundleDeployments.size === 0 && !rule.targets.targets.some((it) => hasFailureEmptied(it.name));
   if (target === "" && isNowhere && !isShownAsRemoved) return { kind: "occupied", rollout, eachCluster: listClusters };
   if (phase === "failed" || !hasUnreportedRemoval(findStream(target), inputs)) return { kind: "vacant" };
   // Until the commit is confirmed, its Job may have cloned the next one.
@@ -59,6 +59,7 @@ export function computeOccupancy(state: CoreState, inputs: OccupancyInputs, now:
   return { kind: "occupied", rollout: { ...rollout, phase: "ready", confirming: false, waitingFor: [] } };
 }
 
+/** True if clusters have appeared in the unnamed target of several, and that target has no active stream yet. */
 function opensUnnamedTarget({ rule, rollout }: OccupancyInputs, stream: StreamState | undefined): boolean {
   return rollout.target === "" && rollout.clusters.total > 0 && hasSeveralTargets(rule.targets) && stream?.orphanedFor !== "";
 }
@@ -101,13 +102,14 @@ function markFailedOn(lost: readonly ClusterRecord[], rollout: Rollout): Occupan
 /** True if a commit has emptied the target and the stream has not reported that yet, even if other commits have come since. */
 function hasUnreportedRemoval(stream: StreamState | undefined, { rule, partition, rollout }: OccupancyInputs): boolean {
   const { keepsRow, keepsRollouts = false } = getDestinationTraits(rule.config.type);
-  if (stream?.orphanedFor === "" && hasOnlyAppEvents(rule)) {
+  if (stream?.orphanedFor !== "") return false;
+  if (hasOnlyAppEvents(rule)) {
     const hasApps = [...(stream.apps?.records.values() ?? [])].some((it) => it.isGone !== true);
     return hasApps && hasLostBundles(rollout.target, stream, partition);
   }
-  if (stream?.orphanedFor !== "" || !(keepsRow || keepsRollouts)) return false;
+  if (!keepsRow && !keepsRollouts) return false;
   const { runs, lastRun, commits } = stream.journal;
-  if (runs === "" || lastRun?.bundles?.length !== 0)
-    return runs !== rollout.key.commit && hasLostBundles(rollout.target, stream, partition);
+  const isRemovalRecorded = runs !== "" && lastRun?.bundles?.length === 0;
+  if (!isRemovalRecorded) return runs !== rollout.key.commit && hasLostBundles(rollout.target, stream, partition);
   return stream.queue.length > 0 || stream.ledger.commit !== runs || !commits.slice(-1).every(isDeliveredOrSkipped);
 }

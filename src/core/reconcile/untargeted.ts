@@ -36,7 +36,7 @@ interface TrackedGitRepo {
   readonly lost: readonly LostDeployment[];
 }
 
-/** Updates `Absences.untargeted`. Call it after `track`. Returns the time at which the list changes without a new input. */
+/** Updates `Absences.untargeted`. Call it after `updateMemory`. Returns the time at which the list changes without a new input. */
 export function updateUntargeted(state: CoreState, tracked: TrackedGitRepo, now: number): number {
   const { view, memory } = tracked;
   const before = memory.absences.untargeted;
@@ -86,20 +86,17 @@ function createLossAnnotator(state: CoreState, view: GitRepoView): (loss: Untarg
   const { gitRepo } = view;
   const cache = new Map<PreviousCluster, { stage: ClusterStage; targets: readonly string[] }>();
   let clusters: ClusterStages | undefined;
+  const listTargets = (previous: PreviousCluster) =>
+    [...new Set(resolveGitRepoRules(state, gitRepo).map((it) => findClusterTarget(it.targets, previous)))].filter(Boolean);
   return (loss) => {
     const cluster = loss.former === undefined ? view.getCluster(loss) : null;
-    const former = cluster === null ? undefined : state.losses.getPrevious(cluster);
-    if (former === undefined || loss.sinceMs - former.ms > labelReactionMaxMs) return loss;
+    const previous = cluster === null ? undefined : state.losses.getPrevious(cluster);
+    if (previous === undefined || loss.sinceMs - previous.ms > labelReactionMaxMs) return loss;
     clusters ??= state.stageResolvers.getClusterStages(state.notifications.resolution.getStageSources(gitRepo));
-    const found = cache.get(former) ?? {
-      stage: clusters.compute(former),
-      targets: [...new Set(resolveGitRepoRules(state, gitRepo).map((it) => findClusterTarget(it.targets, former)))].filter(
-        Boolean,
-      ),
-    };
-    cache.set(former, found);
+    const found = cache.get(previous) ?? { stage: clusters.compute(previous), targets: listTargets(previous) };
+    cache.set(previous, found);
     const bundle = state.memories.get(gitRepo.uid)?.bundlesByName.get(loss.bundleName);
-    const { name, isProduction } = clusters.getForBundle(found.stage, former, bundle?.stageTargets);
+    const { name, isProduction } = clusters.getForBundle(found.stage, previous, bundle?.stageTargets);
     return { ...loss, former: { ...found, stage: { name, isProduction } } };
   };
 }

@@ -27,7 +27,8 @@ export function updateMutedAlerts(state: CoreState, { gitRepo, rules, muted, eva
     const { identity } = stream;
     if (!isAppStream(identity) || !hasPaged(stream) || rules.some((it) => isRuleForStream(it, identity))) continue;
     const rule = muted.find((it) => isRuleForStream(it, identity)) ?? findResolveRule(state, stream);
-    if (rule === undefined || !isPager(rule.config) || !(rule.suspended || muted.includes(rule))) continue;
+    if (rule === undefined || !isPager(rule.config)) continue;
+    if (!rule.suspended && !muted.includes(rule)) continue;
     const { rollout } = evaluator.evaluate({ targets: rule.targets, target: rule.target, readsWorkloads: false });
     wakeAtMs = Math.min(wakeAtMs, resolveMutedAlerts(state.delivery, { stream, rule, rollout }, now));
   }

@@ -9,7 +9,7 @@ import type { Arrival, Handover } from "./handover.ts";
 import { requireVerification } from "../delivery/stream/queue-head.ts";
 import { raiseSequence } from "../delivery/stream/queue.ts";
 
-/** The streams of an arriving GitRepo are read this often until the former shard has released them, usually within seconds. */
+/** The streams of an arriving GitRepo are read this often until the previous shard has released them, usually within seconds. */
 export const handoverRetryMs = 2_000;
 /** A shard that has not released a GitRepo by then is down: its Lease expires in 15 s, and a dead watch shows within 2 min. */
 export const handoverMaxMs = 300_000;
@@ -138,19 +138,19 @@ function adoptStreams(
   now: number,
 ): Outcome {
   if (streams.length === 0) return "new";
-  const isKnown = listStreamsByName(delivery, formatName(arrival.gitRepo)).some(
+  const hasReportedHere = listStreamsByName(delivery, formatName(arrival.gitRepo)).some(
     (it) => it.gitRepoUid === streams[0]?.gitRepoUid && it.orphanedFor !== "moved",
   );
-  const later = streams.filter((it) => {
+  const newer = streams.filter((it) => {
     const own = delivery.streams.get(it.key);
     if (own !== undefined) return isNewerStreamCopy(it, own);
     // Bundle streams get closed. If this shard has reported on the GitRepo since, an absent stream is finished, not missing.
-    return it.identity.subject === "" || !isKnown || now - it.orphanedMs < handoverMaxMs;
+    return it.identity.subject === "" || !hasReportedHere || now - it.orphanedMs < handoverMaxMs;
   });
-  if (later.length === 0) return "new";
-  const isStillTheirs = later.some((it) => it.orphanedFor !== "moved");
+  if (newer.length === 0) return "new";
+  const isStillTheirs = newer.some((it) => it.orphanedFor !== "moved");
   if (isStillTheirs && now - arrival.sinceMs < handoverMaxMs) return "awaited";
-  for (const stream of later) {
+  for (const stream of newer) {
     // Count from the clock, like a new stream (queue.ts, `takeNextSequence`), to stay above streams that this shard has closed.
     if (stream.identity.subject !== "") raiseSequence(stream, Math.floor(now / 1_000));
     takeOverStream(delivery, stream, now);
@@ -158,7 +158,7 @@ function adoptStreams(
   return isStillTheirs ? "forced" : "taken";
 }
 
-/** The stored streams by GitRepo uid. A text is parsed only if it names one of `uids`. */
+/** The stored streams by GitRepo uid. A stored stream is parsed only if it names one of `uids`. */
 function parseStreamsByUid(documents: readonly DeliveryDocument[], uids: ReadonlySet<string>): Map<string, StreamState[]> {
   const texts = documents.flatMap(({ spec }) => spec.streams).filter((text) => uids.has(extractUid(text)));
   return Map.groupBy(

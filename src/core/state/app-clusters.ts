@@ -74,7 +74,8 @@ function groupClustersByLocation({ gitRepo, bundleDeployments }: GitRepoView, re
     const target = resolver.findTarget(it);
     // The BundleDeployments of a removed Bundle stay for a moment.
     if (target === undefined || it.deleting || gitRepo.bundleApps?.byName.has(it.bundleName) === false) continue;
-    const [cluster, stage] = [getClusterKey(it), resolver.getStage(it, target).name];
+    const cluster = getClusterKey(it);
+    const stage = resolver.getStage(it, target).name;
     for (const app of [getBundleApp(gitRepo, it.bundleName).name, anyApp]) {
       const location = getLocationKey(app, target, stage);
       const clusters = byLocation.get(location) ?? [];

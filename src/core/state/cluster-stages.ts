@@ -88,7 +88,10 @@ export class ClusterStages {
   }
 
   #read(cluster: ClusterRecord): CachedStage {
-    if (this.#last.size >= cachedMax) for (const it of [this.#last, this.#interned]) it.clear();
+    if (this.#last.size >= cachedMax) {
+      this.#last.clear();
+      this.#interned.clear();
+    }
     const grouped = { cluster, groups: this.#inventory.getClusterGroups(cluster) };
     const cached = { ...grouped, stage: this.#intern(this.compute(grouped)) };
     this.#last.set(toObjectKey(cluster.namespace, cluster.name), cluster);

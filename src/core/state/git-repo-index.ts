@@ -21,7 +21,7 @@ export class GitRepoIndex {
   readonly #byBaseName: Index = new Map();
 
   get size(): number {
-    return [...this.#byRepository.values()].reduce((sum, it) => sum + it.size, 0);
+    return this.#byUid.size;
   }
 
   /** Replaces the record of a GitRepo and returns the previous one. null means that the GitRepo does not exist. */

@@ -33,7 +33,8 @@ export function describeReceiver({ identity, thread }: StreamState, rule: Rule, 
 }
 
 export function withSecretsHash(receiver: AlertedReceiver, secretsHash: string | undefined): AlertedReceiver {
-  const [copy, rule] = [{ ...receiver, secretsHash }, pagingRules.get(receiver)];
+  const copy = { ...receiver, secretsHash };
+  const rule = pagingRules.get(receiver);
   if (rule !== undefined) pagingRules.set(copy, rule);
   return copy;
 }
@@ -79,9 +80,9 @@ function applyStoredOverrides(state: CoreState, stream: StreamState, receiver: A
   });
   if (overrides.length < receiver.overrides.length) return undefined;
   const { rules } = resolution.getRulesForLevels([...defaults, ...overrides], toSelectedGitRepo(stream));
-  const inTarget = (target: string) => rules.find((it) => isRuleForStream(it, { ...identity, target }));
+  const findRuleForTarget = (target: string) => rules.find((it) => isRuleForStream(it, { ...identity, target }));
   // A target that only an override had is gone with it.
-  const found = inTarget(receiver.target ?? queue[0]?.target ?? identity.target) ?? inTarget("");
+  const found = findRuleForTarget(receiver.target ?? queue[0]?.target ?? identity.target) ?? findRuleForTarget("");
   // 0.5.0 did not store the target of a cluster's alert.
   const hasNoTarget = identity.gitRepoName === "" && receiver.target === undefined;
   return found ?? (hasNoTarget ? rules.find((it) => it.destination === identity.destination) : undefined);

@@ -6,6 +6,6 @@ export interface ReportedBundles {
   readonly deployed: Set<string>;
   /** BundleDeployments with new content that are not reported yet. They stay here if a later commit does not change them. */
   readonly awaited: Set<string>;
-  /** Keys of the streams that are open, at most `limits.newsStreamsMax`. */
+  /** Keys of the streams that are open, at most `limits.eventStreamsMax`. */
   readonly open: Set<string>;
 }

@@ -21,8 +21,8 @@ export function findDeletedGitRepoRule(state: CoreState, { rule, identity, repo 
   const last = current ?? rule;
   if (last === null) return null;
   const { subject, gitRepoNamespace: namespace } = identity;
-  if (isFollowedSubject(subject) && !(shouldFollowSubject(last, subject) && state.repositoryPolicy({ namespace, repo })))
-    return null;
+  const mayStillFollow = () => shouldFollowSubject(last, subject) && state.repositoryPolicy({ namespace, repo });
+  if (isFollowedSubject(subject) && !mayStillFollow()) return null;
   const inNamespace = current ?? findStreamRule(state.notifications.resolution.getClusterRules(namespace), identity);
   const suspended = inNamespace?.suspended ?? true;
   return last.suspended === suspended ? last : { ...last, suspended };
@@ -55,22 +55,23 @@ function findCurrentRule({ notifications }: CoreState, identity: StreamIdentity 
   return findStreamRule(resolution.getRulesForLevels([...selecting], gitRepo).rules, identity);
 }
 
-/** The history of a cluster stage has no configured rule of its own. */
+/** The stream's rule. The history of a cluster stage has no configured rule, so one is derived from the unnamed target's. */
 function findStreamRule(rules: readonly Rule[], identity: StreamIdentity): Rule | undefined {
   const { target } = identity;
   const own = rules.find((it) => isRuleForStream(it, identity));
-  const whole = own ? undefined : rules.find((it) => isHistoryRule(it) && isRuleForStream(it, { ...identity, target: "" }));
-  return own ?? (whole && { ...whole, target, targets: addStageTargets(whole.targets, [target]) });
+  if (own !== undefined) return own;
+  const history = rules.find((it) => isHistoryRule(it) && isRuleForStream(it, { ...identity, target: "" }));
+  return history && { ...history, target, targets: addStageTargets(history.targets, [target]) };
 }
 
 /** True if the stream of that identity belongs to the rule, provided that its GitRepo is selected. */
 export function isRuleForStream(rule: Rule, identity: Pick<StreamIdentity, "notification" | "destination" | "target">): boolean {
-  const [one, other] = [rule.notification, identity.notification];
+  const { kind, namespace, name } = identity.notification;
   return (
     rule.destination === identity.destination &&
     rule.target === identity.target &&
-    one.kind === other.kind &&
-    one.namespace === other.namespace &&
-    one.name === other.name
+    rule.notification.kind === kind &&
+    rule.notification.namespace === namespace &&
+    rule.notification.name === name
   );
 }

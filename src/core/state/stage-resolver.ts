@@ -51,7 +51,8 @@ export class StageResolver implements StageFinder {
     this.#stages = this.#collectStages();
     if (this.listForTarget("").filter((it) => it.isOfCluster).length > stagesMax) {
       this.#isCoarse = true;
-      for (const it of [this.#cache, this.#byTarget]) it.clear();
+      this.#cache.clear();
+      this.#byTarget.clear();
       this.#stages = this.#collectStages();
     }
     const found = new Set<string>();
@@ -157,7 +158,9 @@ export class StageResolver implements StageFinder {
       if (target === undefined) continue;
       const byBundle = found.get(target) ?? new Map<string, Set<Stage>>();
       const stages = byBundle.get(deployment.bundleName) ?? new Set<Stage>();
-      found.set(target, byBundle.set(deployment.bundleName, stages.add(this.getStage(deployment, target))));
+      stages.add(this.getStage(deployment, target));
+      byBundle.set(deployment.bundleName, stages);
+      found.set(target, byBundle);
     }
     const toList = (stages: Set<Stage>) => (stages.size === 1 ? [...stages] : listDistinctStages(stages));
     return new Map([...found].map(([target, all]) => [target, new Map([...all].map(([name, it]) => [name, toList(it)]))]));

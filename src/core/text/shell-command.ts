@@ -34,13 +34,17 @@ export function pipeCommands(first: ShellCommand, second: ShellCommand): ShellCo
 
 function formatArgument(argument: ShellArgument): readonly string[] {
   if (typeof argument === "string") return [quote(argument)];
-  if (!("variable" in argument))
-    return Object.entries(argument).flatMap(([name, value]) =>
-      value === undefined ? [] : [name, ...(value === true ? [] : formatArgument(value))],
-    );
+  if (!("variable" in argument)) return formatOptions(argument);
   const { variable, prefix, suffix } = argument;
   const value = /^[A-Z_][A-Z\d_]*$/.test(variable) ? `"\${${variable}:?}"` : invalidValue;
   return [(prefix ? quote(prefix) : "") + value + (suffix ? quote(suffix) : "")];
+}
+
+function formatOptions(options: ShellOptions): readonly string[] {
+  return Object.entries(options).flatMap(([name, value]) => {
+    if (value === undefined) return [];
+    return value === true ? [name] : [name, ...formatArgument(value)];
+  });
 }
 
 function quote(text: string): string {

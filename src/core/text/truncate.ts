@@ -13,10 +13,7 @@ export function truncate(text: string, max: number): string {
   if (text.length <= max) return text;
   const points = Array.from(text.slice(0, 2 * max + 2));
   if (points.length <= max) return text;
-  return max <= 0
-    ? ""
-    : `${points
-        .slice(0, max - 1)
-        .join("")
-        .trimEnd()}${ellipsis}`;
+  if (max <= 0) return "";
+  const start = points.slice(0, max - 1).join("");
+  return start.trimEnd() + ellipsis;
 }

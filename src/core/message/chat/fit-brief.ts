@@ -28,7 +28,8 @@ interface BriefParts extends Pick<Brief, "headline" | "cause" | "links"> {
 
 /** Shortens the parts of a message until they fit. The list of apps is shortened first, and then links are dropped. */
 export function fitBrief(parts: BriefParts): Pick<Brief, "headline" | "cause" | "links" | "names"> {
-  const [headline, cause] = [truncateEscaped(parts.headline, headlineMax), truncateEscaped(parts.cause, causeMax)];
+  const headline = truncateEscaped(parts.headline, headlineMax);
+  const cause = truncateEscaped(parts.cause, causeMax);
   let available = briefMax - escapedLength(headline) - escapedLength(cause);
   const links: Brief["links"] = [];
   for (const link of parts.links) {

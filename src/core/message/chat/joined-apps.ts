@@ -20,10 +20,8 @@ export function joinMessageApps(parts: readonly Message[]): { named: NamedApps; 
   // A common location is shown only if it applies to every app, including those that the headline only counts.
   const on = new Set(located.map((it) => listLocationNames(it.on).join())).size === 1 ? located[0]?.on : undefined;
   const all = located.map((it) => (on === undefined ? it : { ...it, on: undefined }));
-  const count = parts.reduce(
-    (sum, { appUpdate }) => sum + (appUpdate ? appUpdate.count - appUpdate.listed.length : 0),
-    all.length,
-  );
+  const unlisted = parts.reduce((sum, { appUpdate }) => sum + (appUpdate ? appUpdate.count - appUpdate.listed.length : 0), 0);
+  const count = all.length + unlisted;
   const listed = all.slice(0, limits.namesInDescriptionMax);
   return {
     named: { commit, listed, more: count - listed.length || undefined, on: on ?? toStageLocation([]) },
@@ -49,14 +47,10 @@ function listAppsWithLocation(message: Message): readonly AppWithLocation[] {
   // If the named apps have different locations, only the stages of the remaining apps are known.
   const unnamedAppLocation = apps.listed.every((it) => (it.on ?? it.stage) === undefined) ? commonLocation : toStageLocation([]);
   const counted = (appUpdate?.listed ?? []).map(({ name, bundle }, index) => {
-    const stages = appUpdate?.listedStages?.[index];
-    return {
-      name,
-      bundle,
-      on: stages?.length
-        ? { ...toStageLocation(stages), partly: commonLocation.partly?.filter((it) => stages.includes(it.stage)) }
-        : unnamedAppLocation,
-    };
+    const stages = appUpdate?.listedStages?.[index] ?? [];
+    if (stages.length === 0) return { name, bundle, on: unnamedAppLocation };
+    const partly = commonLocation.partly?.filter((it) => stages.includes(it.stage));
+    return { name, bundle, on: { ...toStageLocation(stages), partly } };
   });
   return [...named, ...counted.filter(({ name }) => named.every((it) => it.name !== name))];
 }
@@ -68,7 +62,8 @@ function mergeSameApp(same: readonly AppWithLocation[]): AppWithLocation {
     mergeLocations(same.map((it) => it.on)) ?? toStageLocation([...new Set(same.flatMap((it) => listLocationNames(it.on)))]);
   if (same.some((it) => it.byStage !== undefined)) return { ...stripAppVersion(first), on };
   const getStages = ({ stages, count }: NamedLocation) => (stages.length > 0 && count === 0 ? stages : [unnamedStage]);
-  return { ...mergeAppSubsets(same.flatMap((app) => getStages(app.on).map((stage) => ({ stage, clusters: [], app })))), on };
+  const subsets = same.flatMap((app) => getStages(app.on).map((stage) => ({ stage, clusters: [], app })));
+  return { ...mergeAppSubsets(subsets), on };
 }
 
 function toStageLocation(stages: readonly string[]): NamedLocation {

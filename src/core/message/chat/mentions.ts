@@ -9,7 +9,8 @@ const mentionsMax = 10;
 /** The authors whom a message may mention. `ids` maps logins to chat ids (`WebhookConfig.mentions`). */
 export function listMentions(message: Message, ids: Readonly<Record<string, string>> = {}): TemplateContext["mentions"] {
   const { rollout, blamed, pushers = [] } = message;
-  const { listsCulprits = rollout.failure?.standingSinceMs === undefined || blamed !== undefined } = message;
+  const isPreexisting = rollout.failure?.standingSinceMs !== undefined;
+  const listsCulprits = message.listsCulprits ?? (!isPreexisting || blamed !== undefined);
   if (!listsCulprits || rollout.failure?.isDrift === true) return [];
   const found = new Map<string, string>();
   // The author comes first, even a bot: if `ids` lists a bot, it names the person who is responsible for the bot.

@@ -20,9 +20,10 @@ export function formatAnnouncement(
   const announced = sorted.filter((it) => it.needsAnnouncement);
   if (announced.length === 0) throw new RangeError("An announcement needs an alarming row");
   const [cause] = announced.flatMap((it) => describeRowCause(it) ?? []);
+  const installationPrefix = installation === "" ? "" : `(${formatMarkdownName(installation)}) `;
   return [
     marker,
-    `${formatMention(pullRequest)}${installation === "" ? "" : `(${formatMarkdownName(installation)}) `}${formatVerdictLine(sorted, announced)}`,
+    formatMention(pullRequest) + installationPrefix + formatVerdictLine(sorted, announced),
     ...(cause === undefined ? [] : [formatQuotedCause(cause)]),
     "",
     "<sub>Signalman's comment above shows the current state.</sub>",

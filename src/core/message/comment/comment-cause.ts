@@ -51,7 +51,8 @@ export function formatCauseNotes(rows: readonly CommentRow[], context: NoteConte
 function formatCauseNote(shared: SharedCause, { getRowName, verdict }: NoteContext, rowCount: number): string {
   const rows: NonEmptyRows = [...shared.shown, ...shared.similar];
   const [first] = rows;
-  const [sum, shownSum] = [sumFailedClusters(rows), sumFailedClusters(shared.shown)];
+  const sum = sumFailedClusters(rows);
+  const shownSum = sumFailedClusters(shared.shown);
   const hasAllClusters = first.failed > 0 && shownSum.failed === sum.failed;
   const isInFirstLine = first.state !== "failed" || (hasAllClusters && ownFailureKinds.has(getRowVerdict(first).kind));
   const where = rows.length < rowCount ? ` in ${joinWithAnd(rows.map(getRowName))}` : "";
@@ -81,11 +82,11 @@ function getFullError(row: CommentRow): string {
   const fullError = row.state === "failed" ? formatErrorBlock(row.failureMessage) : "";
   const shownCause = truncateError(describeRowCause(row) ?? "", causeMax);
   const isFromPods = getRowCauseSentence(row)?.cause?.seenOn !== undefined;
-  return fullError === shownCause ||
+  const repeatsCause =
+    fullError === shownCause ||
     fullError === `${splitRowError(row).bundle}: ${shownCause}` ||
-    (isFromPods && fullError.endsWith(shownCause))
-    ? ""
-    : fullError;
+    (isFromPods && fullError.endsWith(shownCause));
+  return repeatsCause ? "" : fullError;
 }
 
 /** Names the failed apps that the first line only counts. */
@@ -107,15 +108,12 @@ export function formatMoveNotes(rows: readonly CommentRow[]): string[] {
 /** The notes on the errors of a change that is no longer deployed, such as a change that failed and was reverted. */
 export function formatPreviousCauseNotes(rows: readonly CommentRow[], { getRowName, verdict }: NoteContext): string[] {
   const rowsWithCause = rows.filter((it) => it.previousCause);
-  return groupRowsByCause(rowsWithCause, (it) => formatCauseSentence(stripSentenceSeenOn(buildPreviousSentence(it)))).map(
-    (it) => {
-      const cause = formatCauseForNote(setSeenOn(buildPreviousSentence(it.shown[0]), it.shown.map(buildPreviousSentence)), {
-        rows,
-        above: verdict,
-      });
-      return ["**Previous error**", `> ${escapeMarkdown(cause)}\n`, ...formatSameCauseNote(it, getRowName)].join("\n");
-    },
-  );
+  const groups = groupRowsByCause(rowsWithCause, (it) => formatCauseSentence(stripSentenceSeenOn(buildPreviousSentence(it))));
+  return groups.map((group) => {
+    const sentence = setSeenOn(buildPreviousSentence(group.shown[0]), group.shown.map(buildPreviousSentence));
+    const cause = formatCauseForNote(sentence, { rows, above: verdict });
+    return ["**Previous error**", `> ${escapeMarkdown(cause)}\n`, ...formatSameCauseNote(group, getRowName)].join("\n");
+  });
 }
 
 function buildPreviousSentence(row: CommentRow): Sentence {
@@ -167,7 +165,8 @@ export function formatOtherFailureNotes(rows: readonly CommentRow[], getRowName:
   return [...Map.groupBy(affected, (it) => JSON.stringify(it.notes?.otherFailingApps)).values()].map((same) => {
     const { count = 0, names = [] } = same[0]?.notes?.otherFailingApps ?? {};
     const apps = names.map((it) => same[0]?.getAppName?.(it) ?? it);
-    const subject = `${formatNameList(apps, count)}${same.length === rows.length ? "" : ` in ${joinWithAnd(same.map(getRowName))}`}`;
+    const where = same.length === rows.length ? "" : ` in ${joinWithAnd(same.map(getRowName))}`;
+    const subject = formatNameList(apps, count) + where;
     return `ℹ️ ${escapeMarkdown(subject)}, which this pull request did not change, ${count === 1 ? "was" : "were"} not healthy at that time.\n`;
   });
 }

@@ -17,7 +17,8 @@ export function formatChangeLists(rows: readonly CommentRow[], getRowName: RowNa
     if (row.changes === undefined) return [];
     const images = listOnlyImages(row.changes);
     const items = images.length > 0 ? [images.join(", ")] : listChangeItems(row.changes);
-    const title = images.length === 0 ? "Changes" : images.length === 1 ? "Image" : "Images";
+    const imagesTitle = images.length === 1 ? "Image" : "Images";
+    const title = images.length === 0 ? "Changes" : imagesTitle;
     const isShared = (row.owners?.length ?? 0) > 1 || row.sharedWith !== undefined;
     const list = items.length === 1 ? ` ${items.join()}` : items.map((it) => `\n- ${it}`).join("");
     return items.length === 0 ? [] : [{ row, title, text: `${isShared ? " (including other commits)" : ""}:${list}\n` }];
@@ -91,7 +92,6 @@ function formatVersionChanges(change: BundleChange): string {
 
 function formatValueChange(name: string, { before, after }: BeforeAndAfter, shorten: (value: string) => string): string[] {
   if (before === after || after === "") return [];
-  return [
-    `${formatMarkdownName(name)} ${before === "" ? "" : `${formatCodeSpan(shorten(before))} → `}${formatCodeSpan(shorten(after))}`,
-  ];
+  const previous = before === "" ? "" : `${formatCodeSpan(shorten(before))} → `;
+  return [`${formatMarkdownName(name)} ${previous}${formatCodeSpan(shorten(after))}`];
 }

@@ -13,15 +13,13 @@ export type RowNamer = (row: CommentRow) => string;
 /** Names each row by what distinguishes it from the others, as plain text: `prod`, `shop-prod`, or `team-a/shop (prod)`. */
 export function createRowNamer(rows: readonly CommentRow[]): RowNamer {
   const differ = (read: RowNamer) => new Set(rows.map(read)).size > 1;
-  const [hasNamespaces, hasGitRepos, hasTargets] = [
-    differ(getRowNamespace),
-    differ((it) => it.gitRepo),
-    differ((it) => it.target),
-  ];
+  const hasSeveralNamespaces = differ(getRowNamespace);
+  const hasSeveralGitRepos = differ((it) => it.gitRepo);
+  const hasSeveralTargets = differ((it) => it.target);
   const getName: RowNamer = (row) => {
-    if (hasTargets && !hasGitRepos) return row.target || "other clusters";
-    const gitRepo = hasNamespaces ? row.gitRepo : getRowGitRepoName(row);
-    return hasTargets && row.target !== "" ? `${gitRepo} (${row.target})` : gitRepo;
+    if (hasSeveralTargets && !hasSeveralGitRepos) return row.target || "other clusters";
+    const gitRepo = hasSeveralNamespaces ? row.gitRepo : getRowGitRepoName(row);
+    return hasSeveralTargets && row.target !== "" ? `${gitRepo} (${row.target})` : gitRepo;
   };
   return (row) => truncate(getName(row), nameMax);
 }

@@ -21,13 +21,16 @@ export function formatCommentTable(rows: readonly CommentRow[], { showsState }: 
   const [first] = rows;
   if (first === undefined) return { table: [], facts: [] };
   const differs = (cell: Column[1]) => rows.some((row) => cell(row) !== cell(first));
-  const [hasGitRepos, hasTargets, hasCommits] = [(it: CommentRow) => it.gitRepo, formatTarget, formatCommit].map(differs);
+  const hasSeveralGitRepos = differs((it) => it.gitRepo);
+  const hasSeveralTargets = differs(formatTarget);
+  const hasSeveralCommits = differs(formatCommit);
   const isTable = rows.length > 1 || showsState;
   const gitRepo = isTable ? formatMarkdownName(first.gitRepo) : formatLinkedName(first.gitRepo, first);
   const facts = [
-    hasGitRepos ? !differs(getRowNamespace) && `Namespace ${formatMarkdownName(getRowNamespace(first))}` : `GitRepo ${gitRepo}`,
-    !hasTargets && first.target !== "" && `stage ${formatTarget(first)}`,
-    !hasCommits && `commit ${formatCommit(first)}`,
+    !hasSeveralGitRepos && `GitRepo ${gitRepo}`,
+    hasSeveralGitRepos && !differs(getRowNamespace) && `Namespace ${formatMarkdownName(getRowNamespace(first))}`,
+    !hasSeveralTargets && first.target !== "" && `stage ${formatTarget(first)}`,
+    !hasSeveralCommits && `commit ${formatCommit(first)}`,
     !isTable && formatClusters(first, " clusters ready"),
   ].filter((it) => it !== false);
   if (!isTable) return { table: [], facts };
@@ -36,10 +39,10 @@ export function formatCommentTable(rows: readonly CommentRow[], { showsState }: 
   const details: Column[] = [
     ...(hasVersions ? [["Version", (row) => formatVersions(row) || "–"] satisfies Column] : []),
     ["Clusters ready", formatClusters],
-    ...(hasCommits ? [["Commit", formatCommit] satisfies Column] : []),
+    ...(hasSeveralCommits ? [["Commit", formatCommit] satisfies Column] : []),
   ];
   const columns: Column[] = [
-    [hasTargets && !hasGitRepos ? "Stage" : "GitRepo", (row) => formatLinkedName(getRowName(row), row)],
+    [hasSeveralTargets && !hasSeveralGitRepos ? "Stage" : "GitRepo", (row) => formatLinkedName(getRowName(row), row)],
     ...(showsState ? [["State", formatShortRowLabel] satisfies Column] : []),
     [details.map(([title]) => title).join(" · "), (row) => details.map(([, cell]) => cell(row)).join(" · ")],
   ];

@@ -41,6 +41,7 @@ export function formatVerdictLine(rows: readonly CommentRow[], about = rows): st
   const [first] = candidates.toSorted((one, other) => getRowUrgency(one.row) - getRowUrgency(other.row));
   if (first === undefined) return "Nothing is deployed";
   const similar = candidates.filter((it) => hasSameVerdict(it, first));
+  // The rows that the statement is about.
   const leading = similar.every(isStageUncertain) ? similar : similar.filter((it) => !isStageUncertain(it));
   const rest = leading.every((it) => it.rest === leading[0]?.rest) ? (leading[0]?.rest ?? "") : "";
   const statement = { ...buildStatement(leading, clauses), ...(leading.every(isStageUncertain) && { places: [] }) };
@@ -84,10 +85,7 @@ interface LocationStyle {
   readonly isOnClusters: boolean;
 }
 
-/**
- * Builds one statement about the leading rows. "A and B in X and Y" implies all four pairs of app and location. If a pair is
- * missing, the statement is tried without versions. If a pair is still missing, the rows are named one by one.
- */
+/** Builds one statement about the leading rows. If no list of apps and locations fits them all, the rows are named one by one. */
 function buildStatement(leading: readonly Clause[], all: readonly Clause[]): Statement {
   const [first] = leading as [Clause];
   const { kind, row, more, moreRemoved } = leading.find((it) => it.row.notes?.changedSince !== undefined) ?? first;
@@ -96,19 +94,8 @@ function buildStatement(leading: readonly Clause[], all: readonly Clause[]): Sta
   const mayJoin = hasOneOwner(toRows(all)) && leading.every((it) => it.more === more);
   const joined = mayJoin ? joinRowLocations(toRows(leading), toRows(all)) : undefined;
   if (joined !== undefined) return { prefix, more, moreRemoved, kind, ...joined, isOnClusters: false };
-  for (const shown of [(app: NamedApp) => app, stripAppVersion])
-    for (const { getLocations, isOnClusters } of listLocationStyles(leading, all)) {
-      const formatShownApp = (app: NamedApp) => formatAppWithVersion(shown(app));
-      const apps = [
-        ...new Map(leading.flatMap((it) => it.apps.map((app) => [formatShownApp(app), shown(app)] as const))).values(),
-      ];
-      const places = [...new Set(leading.flatMap(getLocations))];
-      const pairs = leading.flatMap((it) =>
-        it.apps.flatMap((app) => getLocations(it).map((one) => `${formatShownApp(app)}\n${one}`)),
-      );
-      if (new Set(pairs).size === apps.length * places.length && leading.every((it) => it.more === more))
-        return { prefix, apps, more, moreRemoved, kind, places: places.filter(Boolean), isOnClusters };
-    }
+  const grid = findCompleteGrid(leading, all);
+  if (grid !== undefined && leading.every((it) => it.more === more)) return { prefix, more, moreRemoved, kind, ...grid };
   const getRowName = createStageNamer(toRows(all));
   const apps = [
     { name: "This pull request" },
@@ -117,15 +104,36 @@ function buildStatement(leading: readonly Clause[], all: readonly Clause[]): Sta
   return { apps, more: 0, kind, places: leading.map((it) => getRowName(it.row)), isOnClusters: false };
 }
 
+/**
+ * "A and B in X and Y" implies all four pairs of app and location. Finds apps and locations for which the rows have every pair,
+ * with the apps' versions if possible.
+ */
+function findCompleteGrid(
+  leading: readonly Clause[],
+  all: readonly Clause[],
+): Pick<Statement, "apps" | "places" | "isOnClusters"> | undefined {
+  for (const toShown of [(app: NamedApp) => app, stripAppVersion]) {
+    const getKey = (app: NamedApp) => formatAppWithVersion(toShown(app));
+    const apps = new Map(leading.flatMap((it) => it.apps).map((app) => [getKey(app), toShown(app)]));
+    for (const { getLocations, isOnClusters } of listLocationStyles(leading, all)) {
+      const locations = [...new Set(leading.flatMap(getLocations))];
+      const pairs = leading.flatMap((it) => it.apps.flatMap((app) => getLocations(it).map((one) => `${getKey(app)}\n${one}`)));
+      if (new Set(pairs).size === apps.size * locations.length)
+        return { apps: [...apps.values()], places: locations.filter(Boolean), isOnClusters };
+    }
+  }
+  return undefined;
+}
+
 /** The removed apps of rows that have different apps, each with its own locations. */
 function listRemovedApps(leading: readonly Clause[], getRowName: RowNamer): readonly NamedApp[] {
   const found = leading.flatMap(({ row, apps, on }) =>
     apps
       .filter((it) => it.isRemoved)
-      .map((app) => ({ app, place: app.stage ?? (on ? joinWithAnd(listLocationNames(on)) : getRowName(row)) })),
+      .map((app) => ({ app, location: app.stage ?? (on ? joinWithAnd(listLocationNames(on)) : getRowName(row)) })),
   );
   return [...Map.groupBy(found, (it) => it.app.name).values()].flatMap((same) =>
-    same.slice(0, 1).map(({ app }) => ({ ...app, stage: joinWithAnd([...new Set(same.map((it) => it.place))]) })),
+    same.slice(0, 1).map(({ app }) => ({ ...app, stage: joinWithAnd([...new Set(same.map((it) => it.location))]) })),
   );
 }
 
@@ -162,7 +170,7 @@ function listRowLocationStyles(leading: readonly Clause[], all: readonly Clause[
 function areDistinct(clauses: readonly Clause[], getLocations: (clause: Clause) => readonly string[]): boolean {
   const keys = clauses.flatMap((clause) => {
     const apps = [...new Set(clause.apps.map((it) => `${it.name}\n${it.stage}`))];
-    return apps.flatMap((app) => getLocations(clause).map((place) => `${app}\n${place}`));
+    return apps.flatMap((app) => getLocations(clause).map((location) => `${app}\n${location}`));
   });
   return new Set(keys).size === keys.length && hasOneOwner(clauses.map((it) => it.row));
 }

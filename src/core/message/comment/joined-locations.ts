@@ -23,11 +23,12 @@ export function joinRowLocations(
   if (rows.every((it) => it.apps?.on?.partly === undefined) && !haveSharedStage(rows, all)) return undefined;
   const joined: { app: NamedApp; places: readonly string[] }[] = [];
   for (const same of groupByApp(rows.flatMap(listAppsWithLocation))) {
-    const known = same.flatMap((it) => it.on ?? []);
-    const on =
-      known.length === same.length ? mergeLocations(same[0]?.app.isRemoved ? dropPartsOfWholeStages(known) : known) : undefined;
-    if (on === undefined || same[0] === undefined) return undefined;
-    joined.push({ app: same[0].app, places: listLocationNames(on) });
+    const app = same[0]?.app;
+    const locations = same.flatMap((it) => it.on ?? []);
+    if (app === undefined || locations.length < same.length) return undefined;
+    const on = mergeLocations(app.isRemoved ? dropPartsOfWholeStages(locations) : locations);
+    if (on === undefined) return undefined;
+    joined.push({ app, places: listLocationNames(on) });
   }
   const places = joined[0]?.places ?? [];
   if (joined.every((it) => isSameValue(it.places, places))) return { apps: joined.map((it) => it.app), places };

@@ -1,4 +1,3 @@
-import type { CommentRow } from "./comment-row.ts";
 import {
   stripCrashVerb,
   parseBundleCause,
@@ -7,7 +6,7 @@ import {
   stripSeenOn,
   stripCauseTime,
 } from "../sentences/cause-text.ts";
-import { getRowWait } from "./comment-row.ts";
+import { type CommentRow, getRowWait } from "./comment-row.ts";
 import { type Sentence, parseOptionalCause, formatSentence } from "../sentences/sentence.ts";
 import { summarizeError } from "../errors/error-text.ts";
 import { limits } from "../../limits.ts";

@@ -70,12 +70,9 @@ function extractLastLogError(message: string): string {
   const texts = [...message.matchAll(/\blevel=(?:fatal|error) msg=("(?:[^"\\]|\\.)*"|\S+)/g)];
   const text = texts.at(-1)?.[1];
   if (text === undefined) return message;
-  return text.startsWith('"')
-    ? text
-        .slice(1, -1)
-        .replaceAll(/\\(["\\])/g, "$1")
-        .replaceAll(String.raw`\n`, "\n")
-    : text;
+  if (!text.startsWith('"')) return text;
+  const unquoted = text.slice(1, -1);
+  return unquoted.replaceAll(/\\(["\\])/g, "$1").replaceAll(String.raw`\n`, "\n");
 }
 
 /** kubectl's libraries add advice in a line of its own. */

@@ -72,21 +72,19 @@ function truncateSingleError(error: string, max: number): string {
   if (countCodePoints(short) <= max) return short;
   const found = rejectedField.exec(short);
   if (found === null) return truncateMiddle(short, max);
-  const [location, cause] = [short.slice(0, found.index), short.slice(found.index + found[0].length)];
+  // For example: `Deployment "web": ` is the location, `spec.replicas: -1: ` the field, and `must be positive` the cause.
+  const location = short.slice(0, found.index);
+  const cause = short.slice(found.index + found[0].length);
   // A value can be as long as a file.
   const field = countCodePoints(found[0]) + causeStartMin > max ? shortenFieldValue(found[0], max - causeStartMin) : found[0];
   const isShort = countCodePoints(cause) <= wholeCauseMax;
   const available = max - countCodePoints(field);
-  const start =
-    shortenLocation(location, { wanted: available - (isShort ? countCodePoints(cause) : causeStartMin), max: available - 1 }) +
-    field;
-  // A short cause often ends in a limit: "must be less than or equal to memory limit of 1Gi".
+  const reservedForCause = isShort ? countCodePoints(cause) : causeStartMin;
+  const start = shortenLocation(location, { wanted: available - reservedForCause, max: available - 1 }) + field;
   const remaining = max - countCodePoints(start);
-  return truncate(
-    start +
-      (isShort && remaining >= causeStartMin && countCodePoints(cause) > remaining ? truncateMiddle(cause, remaining) : cause),
-    max,
-  );
+  // A short cause often ends in a limit: "must be less than or equal to memory limit of 1Gi".
+  const keepsEnd = isShort && remaining >= causeStartMin && countCodePoints(cause) > remaining;
+  return truncate(start + (keepsEnd ? truncateMiddle(cause, remaining) : cause), max);
 }
 
 function shortenFieldValue(field: string, max: number): string {

@@ -67,7 +67,7 @@ export interface BundleReport extends DesiredContent {
   readonly rollout: Pick<Rollout, "phase" | "failure" | "clusters" | "waitingFor">;
   readonly error: string;
   /**
-   * Set if the bundle is failing, but the failure is not a verdict on Fleet's current commit (`Failed.during` in
+   * Set if the bundle is failing, but the failure is not a verdict on Fleet's current commit (`FailedHealth.during` in
    * core/app/health.ts).
    */
   readonly failed?: { readonly verdict: FailureVerdict; readonly error: string } | undefined;
@@ -87,7 +87,7 @@ export interface BundleReport extends DesiredContent {
 
 /** What later happened to the lines of a landing that was deployed. */
 export interface LandingEdit {
-  /** Identifies the landing. See `idOf` in core/pull-requests/ledger.ts. */
+  /** Identifies the landing. See `getEntryId` in core/pull-requests/ledger.ts. */
   readonly id: string;
   /** The later landing that changed the lines; "" if all lines are still there. */
   readonly by: string;

@@ -69,7 +69,8 @@ function formatLocations({ prefix, names = [], count = names.length, cause }: Se
   const counts = uncapitalize(prefix);
   if (seenOn === undefined || (count === 1 && names[0] === seenOn)) {
     const listed = isMentioned ? "" : formatNameList(names, count);
-    return counts === "" ? listed && `on ${listed}` : [counts, listed].filter(Boolean).join(": ");
+    if (listed === "") return counts;
+    return counts === "" ? `on ${listed}` : `${counts}: ${listed}`;
   }
   const others = isMentioned ? [] : names.filter((it) => it !== seenOn);
   const also = others.length === 0 ? "" : `, also on ${formatNameList(others, count - 1, limits.namesInDescriptionMax - 1)}`;

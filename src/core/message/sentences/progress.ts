@@ -109,15 +109,15 @@ function formatPaused(count: number): string {
 function describeClusterGroups(rollout: MessageRollout): Sentence {
   const { clusters } = rollout;
   const groups = [
-    { count: clusters.updating, word: "updating", isUpdating: true, names: clusters.updatingNames },
-    { count: clusters.paused, word: "paused", names: clusters.pausedNames },
-    { count: clusters.failed, word: "failing", names: clusters.failedNames },
-    { count: clusters.offline, word: "offline", names: clusters.offlineNames },
+    { count: clusters.updating, label: "updating", isUpdating: true, names: clusters.updatingNames },
+    { count: clusters.paused, label: "paused", names: clusters.pausedNames },
+    { count: clusters.failed, label: "failing", names: clusters.failedNames },
+    { count: clusters.offline, label: "offline", names: clusters.offlineNames },
   ].filter((group) => group.count > 0);
-  const prefix = [formatReadyCount(rollout), ...groups.map((group) => `${group.count} ${group.word}`)].join(", ");
+  const prefix = [formatReadyCount(rollout), ...groups.map((group) => `${group.count} ${group.label}`)].join(", ");
   const last = groups.at(-1);
   if (last === undefined || (last.isUpdating === true && last.count > limits.namesInDescriptionMax)) return { prefix };
-  const singleClusterPrefix = last.isUpdating === true ? "" : capitalize(last.word);
+  const singleClusterPrefix = last.isUpdating === true ? "" : capitalize(last.label);
   const isOne = clusters.total === 1 && last.names.length === 1;
   return { prefix, plainPrefix: isOne ? singleClusterPrefix : undefined, names: last.names, count: last.count };
 }

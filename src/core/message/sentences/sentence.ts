@@ -39,16 +39,15 @@ export function formatSentence({ prefix, names = [], count = names.length, cause
   let start = prefix;
   for (let shown = Math.min(names.length, limits.namesInDescriptionMax); shown > 0; shown -= 1) {
     const withNames = `${prefix}: ${formatNameList(names, count, shown)}`;
-    const reserved =
-      reason === "" ? 0 : Math.min(countCodePoints(reason), shown > 1 || isFromPods ? max : errorInDescriptionMin) + 2;
+    const causeLengthMin = shown > 1 || isFromPods ? max : errorInDescriptionMin;
+    const reserved = reason === "" ? 0 : Math.min(countCodePoints(reason), causeLengthMin) + ": ".length;
     if (countCodePoints(withNames) + reserved > max) continue;
     start = withNames;
     break;
   }
-  return truncate(
-    reason === "" ? start : `${start}: ${truncateError(reason, Math.max(1, max - countCodePoints(start) - 2), isFromPods)}`,
-    max,
-  );
+  if (reason === "") return truncate(start, max);
+  const available = Math.max(1, max - countCodePoints(start) - ": ".length);
+  return truncate(`${start}: ${truncateError(reason, available, isFromPods)}`, max);
 }
 
 /** The sentence to show below a line that already names the app and its location. */

@@ -57,11 +57,11 @@ function splitIntoClauses(statement: Statement): readonly Statement[] {
     return it.keepsResources === true ? "unmanaged" : "removed";
   });
   const clearRemoved = (some: readonly NamedApp[]) => some.map((it) => ({ ...it, isRemoved: undefined }));
-  const uncounted = staying.length > 0 ? moreRemoved : more;
+  const unlistedRemoved = staying.length > 0 ? moreRemoved : more;
   const clauses: readonly Statement[] = [
-    { ...statement, apps: staying, more: more - uncounted },
-    { ...statement, apps: clearRemoved(removed), more: uncounted, kind: "removedByChange" },
-    { ...statement, apps: clearRemoved(unmanaged), more: removed.length > 0 ? 0 : uncounted, kind: "unmanaged" },
+    { ...statement, apps: staying, more: more - unlistedRemoved },
+    { ...statement, apps: clearRemoved(removed), more: unlistedRemoved, kind: "removedByChange" },
+    { ...statement, apps: clearRemoved(unmanaged), more: removed.length > 0 ? 0 : unlistedRemoved, kind: "unmanaged" },
   ];
   return clauses.filter((it) => it.apps.length > 0);
 }
@@ -72,18 +72,13 @@ const changeKinds: ReadonlySet<VerdictKind> = new Set(["deployed", "deployedEarl
 function formatClause(statement: Statement): string {
   const { apps, more, kind, places, isOnClusters } = statement;
   const { one = "", many = "", preposition = "in" } = verdictTexts[kind].verb ?? {};
-  const where =
-    places.length > 0 && `${isOnClusters && preposition === "in" ? "on" : preposition} ${joinWithAnd(places.map(shortenName))}`;
+  const shownPreposition = isOnClusters && preposition === "in" ? "on" : preposition;
+  const where = places.length > 0 && `${shownPreposition} ${joinWithAnd(places.map(shortenName))}`;
   const [only] = apps.length + more === 1 ? apps : [];
-  if (kind === "backOnVersion" && only?.version !== undefined)
-    return [
-      formatAppWithVersion(stripAppVersion(only)),
-      "is back on",
-      shortenShaInVersion(formatAppVersion(only)) + formatValuesNote(only),
-      where,
-    ]
-      .filter(Boolean)
-      .join(" ");
+  if (kind === "backOnVersion" && only?.version !== undefined) {
+    const version = shortenShaInVersion(formatAppVersion(only)) + formatValuesNote(only);
+    return [formatAppWithVersion(stripAppVersion(only)), "is back on", version, where].filter(Boolean).join(" ");
+  }
   const { text, isPlural } = formatStatementSubject(statement);
   return [text, isPlural ? many : one, where].filter(Boolean).join(" ");
 }

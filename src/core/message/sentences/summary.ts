@@ -1,9 +1,9 @@
 import { getTrackedRef } from "../../fleet/tracked-ref.ts";
 import { type SourceTerms, getSourceKind, getSourceTerms } from "../../fleet/helm-op.ts";
 import { limits } from "../../limits.ts";
-import { truncate } from "../../text/truncate.ts";
 import { type AppEvent, type EventType, isAppEvent } from "../../event-schema/event-types.ts";
 import { toOneLine } from "../../text/one-line.ts";
+import { shortenName } from "./app-text.ts";
 import { summarizeError } from "../errors/error-text.ts";
 import { buildDegradedSentence, buildFailureSentence } from "./failure-sentence.ts";
 import type { Message } from "../message.ts";
@@ -57,10 +57,10 @@ export function getTestPrefix({ isTest }: Message): string {
 
 function formatSummarySubject({ gitRepo, cluster, target, joined, sharedUpdate }: Message): string {
   if (sharedUpdate !== undefined) return toOneLine(cluster?.namespace ?? gitRepo.namespace);
-  const scope = target === "" ? "" : ` (${truncate(toOneLine(target), limits.nameInTextMax)})`;
+  const scope = target === "" ? "" : ` (${shortenName(target)})`;
   if (joined !== undefined && joined.gitRepoCount > 1) return `${toOneLine(gitRepo.namespace)}${scope}`;
   if (gitRepo.name !== "" || cluster === undefined) return `${toOneLine(gitRepo.namespace)}/${toOneLine(gitRepo.name)}${scope}`;
-  return `cluster ${toOneLine(cluster.namespace)}/${truncate(toOneLine(cluster.name), limits.nameInTextMax)}${scope}`;
+  return `cluster ${toOneLine(cluster.namespace)}/${shortenName(cluster.name)}${scope}`;
 }
 
 function describeEvent(message: Message): Sentence {
@@ -143,7 +143,8 @@ function describeAppEvent(message: Message): Sentence {
 }
 
 function describeRemoved({ gitRepo, commit, endsRollout, endsFailure }: Message): string {
-  const [kind, sha] = [getSourceKind(gitRepo.name), shortenSha(commit)];
+  const kind = getSourceKind(gitRepo.name);
+  const sha = shortenSha(commit);
   if (endsRollout === "gitRepo") return `${kind} deleted; the rollout of ${sha} was canceled`;
   if (endsRollout === "target") return `${sha} is no longer reported here: the target was removed or has no clusters`;
   return endsFailure === true ? `${sha} is no longer failing here: the ${kind} or the target was removed` : `${kind} deleted`;
@@ -170,15 +171,12 @@ function formatDateAndTime(ms: number): string {
 }
 
 function formatBranch({ gitRepo }: Message): string {
-  return truncate(toOneLine(getTrackedRef(gitRepo)), limits.nameInTextMax);
+  return shortenName(getTrackedRef(gitRepo));
 }
 
 /** `web on edge-7`. */
 function formatBundleOnCluster({ bundle, cluster }: Message): string {
-  const [name, clusterName] = [bundle?.name ?? "", cluster?.name ?? ""].map((it) =>
-    truncate(toOneLine(it), limits.nameInTextMax),
-  );
-  return `${name} on ${clusterName}`;
+  return `${shortenName(bundle?.name ?? "")} on ${shortenName(cluster?.name ?? "")}`;
 }
 
 function getErrorCause({ rollout: { failure } }: Message): Pick<Sentence, "cause"> {

@@ -53,13 +53,13 @@ function formatStateRow(state: string, { count, of, names }: { count: number; of
 }
 
 function formatErrors({ message, clusters }: NonNullable<Message["rollout"]["failure"]>, budget: number): string {
+  const formatBlock = (error: string) => formatFencedBlock(formatErrorBlock(error) || "Fleet did not report a reason.");
   const errors =
     clusters.length === 0
-      ? [formatFencedBlock(formatErrorBlock(message) || "Fleet did not report a reason.")]
-      : clusters.map((it) => {
-          const block = formatFencedBlock(formatErrorBlock(it.message) || "Fleet did not report a reason.");
-          return `**${formatMarkdownName(it.cluster)}**, bundle ${formatMarkdownName(it.bundle)}\n\n${block}`;
-        });
+      ? [formatBlock(message)]
+      : clusters.map(
+          (it) => `**${formatMarkdownName(it.cluster)}**, bundle ${formatMarkdownName(it.bundle)}\n\n${formatBlock(it.message)}`,
+        );
   const shown: string[] = [];
   let remaining = budget;
   for (const error of errors) {

@@ -30,6 +30,7 @@ import { capitalize, uncapitalize } from "../../text/letter-case.ts";
 import { type VerdictKind, verdictTexts } from "../sentences/verdict-labels.ts";
 import { stripSeenOn } from "../sentences/cause-text.ts";
 import { formatStatement, formatStatementSubject } from "../sentences/statement.ts";
+
 // The texts of a status that is about the apps of one landing. Like a comment, they are based on the landing's ledger entry.
 
 /** The data about the current rollout that an entry's status depends on. */
@@ -50,8 +51,9 @@ export function buildEntryStatus(entry: Entry, context: EntryStatusContext): Own
   if (state.status === "open") return unlessSuccess(toCommitState("pending", buildPendingSentence(entry, context)));
   if (isEntryOpen(state)) return { ...toCommitState("failure", buildProblemSentence(entry, context)), overwrites: "anything" };
   if (state.status === "rolledBack") return buildDepartureStatus(state);
-  const result = state.status === "changed" ? "replaced" : state.status === "reverted" ? "reverted" : "unconfirmed";
-  return unlessSuccess(buildLostChangeStatus(result, { by, reason: state.reason }));
+  const details = { by, reason: state.reason };
+  if (state.status === "changed") return unlessSuccess(buildLostChangeStatus("replaced", details));
+  return unlessSuccess(buildLostChangeStatus(state.status === "reverted" ? "reverted" : "unconfirmed", details));
 }
 
 function buildDepartureStatus({ commit, rollback, ready, total }: EntryState): OwnStatus {
@@ -77,10 +79,11 @@ function formatSuccess(entry: Entry): string {
   const { status, by, commit, ready, total, offline, sharedWith, changedSince } = entry.state;
   const since = changedSince === undefined ? "" : `; later changed by ${changedSince}`;
   const clusters = { offline: offline?.count ?? 0, offlineNames: offline?.names ?? [] };
-  const start =
-    status === "changed" ? `${verdictTexts.replaced.label}${by === undefined ? "" : ` by ${formatLandingNames(by)}`}; ` : "";
+  const bySuffix = by === undefined ? "" : ` by ${formatLandingNames(by)}`;
+  const start = status === "changed" ? `${verdictTexts.replaced.label}${bySuffix}; ` : "";
   const end = `${formatOfflineSuffix({ clusters })}${formatSharedWith(formatLandingNames(sharedWith))}${since}`;
-  const [locations, counts] = [formatSuccessLocations(entry), `${ready}/${total} clusters`];
+  const locations = formatSuccessLocations(entry);
+  const counts = `${ready}/${total} clusters`;
   const where = locations === "" ? counts : `${locations}${ready < total ? ` (${counts})` : ""}`;
   const options = { commit, where, max: limits.statusDescriptionMax - countCodePoints(start + end) };
   const { apps } = entry.details;
@@ -118,7 +121,8 @@ function formatDeployed(entry: Entry, { commit, where, max }: FitOptions): strin
 
 /** `wiki 2.2.0 is deployed to prod, and kiosk is removed there`. To fit, it drops the versions, and then all but two names. */
 function formatDeployedWithRemoval(apps: NamedApps, { commit, where, max }: FitOptions): string {
-  const [{ listed }, { more = 0, moreRemoved = 0 }] = [applyOwnLocations(apps), apps];
+  const { listed } = applyOwnLocations(apps);
+  const { more = 0, moreRemoved = 0 } = apps;
   const names = listed.map(stripAppVersion);
   const few = [names.find((it) => !it.isRemoved), names.find((it) => it.isRemoved)].filter((it) => it !== undefined);
   const removedCount = names.filter((it) => it.isRemoved).length;
@@ -163,7 +167,8 @@ function buildProblemSentence(entry: Entry, { verdict }: EntryStatusContext): Se
   const shared = formatSharedWith(formatLandingNames(sharedWith));
   if (failure !== null && !applied && status === "failed") return { ...found, prefix: found.prefix + shared };
   const isDrift = failure?.isOnlyModified === true && entry.firstSuccess !== undefined;
-  const kind = status === "heldUp" ? "failingSince" : isDrift ? "edited" : "failed";
+  const ownKind = isDrift ? "edited" : "failed";
+  const kind = status === "heldUp" ? "failingSince" : ownKind;
   const { text, isPlural } = fitSubject(entry, { commit, max: appsBeforeCauseMax, kind });
   const apps = text || "The GitRepo";
   const sentence = applyAppNamesToSentence(found, getAppsWithBundle(entry));
@@ -198,7 +203,8 @@ function fitSubject(
   { commit, max, kind }: Omit<FitOptions, "where"> & { readonly kind: VerdictKind },
 ): Subject {
   if (apps === undefined) return { text: "", isPlural: false };
-  const [{ listed }, { more = 0 }] = [applyOwnLocations(apps), apps];
+  const { listed } = applyOwnLocations(apps);
+  const { more = 0 } = apps;
   const names = listed.map(stripAppVersion);
   const versioned = apps.commit === commit ? [listed.map(stripPreviousVersion), listed.map(shortenAppVersion)] : [];
   const hasMany = more === 0 && names.length > limits.namesInDescriptionMax + 1;

@@ -39,17 +39,7 @@ export function buildCommitStatus(message: Message): CommitState {
           : { prefix: `${describeGroupProgress(gitRepos).prefix}${formatOfflineSuffix(rollout)}` },
       );
     case "GitRepoFailed":
-      return toCommitState(
-        "failure",
-        describeBlockedByJob(message) ??
-          appendSharedWith(
-            removeBlame(
-              message,
-              gitRepos === undefined ? buildFailureSentence(rollout) : describeGroupFailure(gitRepos, rollout),
-            ),
-            message,
-          ),
-      );
+      return toCommitState("failure", describeBlockedByJob(message) ?? describeFailed(message));
     case "GitRepoDegraded":
       return toCommitState("failure", removeBlame(message, buildDegradedSentence(rollout)));
     case "GitRepoRolledBack":
@@ -60,6 +50,13 @@ export function buildCommitStatus(message: Message): CommitState {
       // The schema rejects the other events for every destination that shows a status.
       throw new Error(`${message.event} has no commit status`);
   }
+}
+
+function describeFailed(message: Message): Sentence {
+  const { rollout } = message;
+  const sentence =
+    rollout.gitRepos === undefined ? buildFailureSentence(rollout) : describeGroupFailure(rollout.gitRepos, rollout);
+  return appendSharedWith(removeBlame(message, sentence), message);
 }
 
 /** "Blocked by …" if Fleet's Job fails for this commit as it did for an earlier commit; else undefined. */

@@ -47,5 +47,6 @@ export function applyFollowUpPath(url: string, path: string): string {
   if (path.startsWith("/")) return origin + path;
   const [, added = "", addedQuery = ""] = /^([^?]*)\??(.*)/.exec(path) ?? [];
   const query = [ownQuery, addedQuery].filter((it) => it !== "").join("&");
-  return `${origin}${added === "" ? ownPath : `${ownPath.replace(/\/$/, "")}/${added}`}${query === "" ? "" : `?${query}`}`;
+  const fullPath = added === "" ? ownPath : `${ownPath.replace(/\/$/, "")}/${added}`;
+  return origin + fullPath + (query === "" ? "" : `?${query}`);
 }
