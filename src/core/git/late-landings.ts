@@ -20,15 +20,12 @@ export function scheduleRecheck(pending: PendingQuery, result: GitQueryResult, n
   if (query.kind !== "pullRequests" || result.kind !== "pullRequests" || query.base === "") return false;
   const rechecksMax = result.isPartial === true ? partialRechecksMax : recheckDelaysMs.length;
   if (rechecks >= rechecksMax || result.landings.every((it) => it.pullRequest !== null)) return false;
-  const notBeforeMs = now + (recheckDelaysMs[rechecks] ?? limits.queryAgainMs);
-  Object.assign(pending, {
-    rechecks: rechecks + 1,
-    notBeforeMs,
-    wantedMs: now,
-    failures: 0,
-    hopeless: false,
-    refusedSinceMs: undefined,
-  });
+  pending.rechecks = rechecks + 1;
+  pending.notBeforeMs = now + (recheckDelaysMs[rechecks] ?? limits.queryAgainMs);
+  pending.lastNeededMs = now;
+  pending.failures = 0;
+  pending.isGivenUp = false;
+  pending.deniedSinceMs = undefined;
   return true;
 }
 
