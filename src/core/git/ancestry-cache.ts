@@ -63,7 +63,9 @@ export class AncestryCache {
     if (this.#isAhead(reverse)) return "behind";
     if (!this.#parents.has(pair.base) || !this.#parents.has(pair.head)) return null;
     const exclusion = this.#proveNotContained(pair);
-    return exclusion === "diverged" || (exclusion === "lacks" && this.#proveNotContained(reverse) !== null) ? "diverged" : null;
+    return exclusion === "diverged" || (exclusion === "notContained" && this.#proveNotContained(reverse) !== null)
+      ? "diverged"
+      : null;
   }
 
   /**
@@ -86,9 +88,9 @@ export class AncestryCache {
    * Tries to prove that `head` does not contain `base`: each chain of parents must end at a root, or at a commit that is known
    * not to contain `base`. If such a commit has diverged from `base`, so has `head`. null if a chain has a gap or reaches `base`.
    */
-  #proveNotContained({ base, head }: Pair): "lacks" | "diverged" | null {
+  #proveNotContained({ base, head }: Pair): "notContained" | "diverged" | null {
     const ancestors = new Set([head]);
-    let exclusion: "lacks" | "diverged" = "lacks";
+    let exclusion: "notContained" | "diverged" = "notContained";
     for (const sha of ancestors) {
       this.#visitedCount += 1;
       const cached = this.#getCached({ base, head: sha });

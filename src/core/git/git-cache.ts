@@ -3,7 +3,7 @@ import { limits } from "../limits.ts";
 import type { BranchHead } from "../verdict/tracking/known-commits.ts";
 import {
   type GitQuery,
-  shouldWakeReaders,
+  wakeReadersIfDue,
   scheduleQueryRetry,
   getQueryKey,
   isRoutineQuery,
@@ -232,7 +232,7 @@ export class GitCache {
     if (isRoutineQuery(query)) pending.notBeforeMs = Math.max(pending.notBeforeMs, now + limits.routineQueryMs);
     this.#pending.pause(pending);
     if (query.kind !== "commit" || (answer.kind === "unavailable" && pending.failures <= transientFailuresMax))
-      return shouldWakeReaders(pending, now);
+      return wakeReadersIfDue(pending, now);
     this.#searches.set(getQueryKey(query), {
       isFound: false,
       problem: answer.kind === "commitNotKnown" ? "there is no such commit" : answer.reason,

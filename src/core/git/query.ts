@@ -78,11 +78,11 @@ export function isQueryAbandoned({ lastNeededMs, lastWokenMs }: PendingQuery, no
 }
 
 /**
- * Decides whether to wake the readers after a query got no usable result. They are woken if the result is now "unknownEver", and
- * periodically, to check whether they still need it. They are not woken every time, because a repository may have a thousand
- * GitRepos.
+ * Returns true, and records the time, if the readers must be woken after a query got no usable result. They are woken if the
+ * result is now "unknownEver", and periodically, to check whether they still need it. They are not woken every time, because a
+ * repository may have a thousand GitRepos.
  */
-export function shouldWakeReaders(pending: PendingQuery, now: number): boolean {
+export function wakeReadersIfDue(pending: PendingQuery, now: number): boolean {
   if (!pending.isGivenUp && pending.notBeforeMs - pending.lastNeededMs < limits.queryAgainMs / 2) return false;
   pending.lastWokenMs = now;
   return true;

@@ -13,7 +13,7 @@ export interface GraphWithDeadline extends CommitGraph {
 }
 
 /** In the same outage of the git host, a later commit waits only as long as one request takes, in case the host has recovered. */
-const holdAgainMs = 15_000;
+const sameOutageHoldMs = 15_000;
 
 /**
  * After `maxHold`, a webhook stops waiting, and uses the order that Fleet showed (docs/reference/guarantees-in-detail.md#order).
@@ -24,7 +24,7 @@ export function addGitDeadline(
   now: number,
 ): GraphWithDeadline {
   const isSameOutage = guessed !== undefined && graph.relation(guessed.base, guessed.head) === "unknownYet";
-  const holdMs = isOnHost(rule.config) ? Infinity : Math.min(rule.timing.maxHoldMs, isSameOutage ? holdAgainMs : Infinity);
+  const holdMs = isOnHost(rule.config) ? Infinity : Math.min(rule.timing.maxHoldMs, isSameOutage ? sameOutageHoldMs : Infinity);
   const deadlineMs = Math.min(awaitsGitSinceMs, now) + holdMs;
   const timedGraph = { ...graph, deadlineMs, hasGuessed: false, guessed: isSameOutage ? guessed : undefined };
   if (now - awaitsGitSinceMs < holdMs) return timedGraph;

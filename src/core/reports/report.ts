@@ -18,8 +18,8 @@ type ReportInput = Parameters<typeof reportGate>[1] &
 /** Passes the verdict on one GitRepo to the streams of one rule. */
 export function reportRollout(state: CoreState, input: ReportInput, now: number): ReportResult {
   if (getHealthyForMs(input.rule) > 0) return reportGate(state, input, now);
-  const { followed, ...commitsResult } = reconcileRelatedStreams(state, input, now);
-  const appsResult = reportApps(state.delivery, { followed, rollout: input.appsRollout }, now);
+  const { reconciled, ...commitsResult } = reconcileRelatedStreams(state, input, now);
+  const appsResult = reportApps(state.delivery, { reconciled, rollout: input.appsRollout }, now);
   return {
     ...commitsResult,
     wakeAtMs: Math.min(commitsResult.wakeAtMs, appsResult.wakeAtMs),

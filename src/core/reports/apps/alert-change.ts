@@ -17,13 +17,13 @@ import { computeExtent, hasFailureWorsened, shrinkExtent } from "../../app/exten
  * - escalate: AppFailed under a separate key, so that the alert of the edit does not hide the outage (alert-keys.ts).
  * - keep: AppFailed again if another change has failed, if a new version still fails, or if the failure is worse (app/extent.ts).
  *   Otherwise nothing.
- * - ease: the outage is resolved. The remaining edit opens its alert in the next evaluation.
- * - end: the app was observed healthy. If it has new content, its success resolves the alert; otherwise AppRecovered does.
+ * - downgrade: the outage is resolved. The remaining edit opens its alert in the next evaluation.
+ * - resolve: the app was observed healthy. If it has new content, its success resolves the alert; otherwise AppRecovered does.
  */
 const steps = {
   none: { none: "nothing", edited: "open", down: "open" },
-  edited: { none: "end", edited: "keep", down: "escalate" },
-  down: { none: "end", edited: "ease", down: "keep" },
+  edited: { none: "resolve", edited: "keep", down: "escalate" },
+  down: { none: "resolve", edited: "downgrade", down: "keep" },
 } as const;
 
 export interface AlertStep {
@@ -55,7 +55,7 @@ export function detectAlertChange(
   context: AppReportContext,
 ): AppChange | undefined {
   const { health, before } = compared;
-  if (step === "end" || step === "ease") return buildRecoveryChange(compared, step, context);
+  if (step === "resolve" || step === "downgrade") return buildRecoveryChange(compared, step, context);
   // An alert stays open while Fleet does not show its failure, as during the rollout of a fix. No message is due then.
   if (due === undefined || health.kind !== "failed" || health.harm !== due.harm) return undefined;
   const isRepeated = hasFailedAgain(compared, health, context) && findUnrelatedChanges(compared, context).length === 0;
@@ -78,11 +78,11 @@ function toOpenFailure({ bundle }: ComparedApp, due: Alert, { appRecords, timer 
   return { bundle, due, timing: appRecords.rule.timing, timer };
 }
 
-function buildRecoveryChange(compared: ComparedApp, step: "end" | "ease", context: AppReportContext): AppChange {
+function buildRecoveryChange(compared: ComparedApp, step: "resolve" | "downgrade", context: AppReportContext): AppChange {
   const { bundle } = compared;
   const change = explainRecovery(newAppChange("AppRecovered", compared, context), compared, context);
   const after = { ...change.after, failure: undefined };
-  if (step === "ease") {
+  if (step === "downgrade") {
     // Fleet's objects may not change again soon, so schedule the next evaluation here.
     context.timer.hasPassed(context.timer.now + 1_000);
     return { ...change, after, cause: "edited", details: { isStillEdited: true } };
@@ -197,7 +197,7 @@ export function refreshFailureRecord(
       hasSameContent || (failure.stamp === "" && health.kind === "failed")
         ? getContentFingerprint(bundle) || failure.stamp
         : failure.stamp,
-    harm: step === "escalate" || step === "ease" ? failure.harm : due.harm,
+    harm: step === "escalate" || step === "downgrade" ? failure.harm : due.harm,
     ...(due.clusters && { clusters: due.clusters }),
     ...shrinkExtent(failure, toOpenFailure(compared, due, context)),
     ...(expected.length > 0 && { expected }),

@@ -32,7 +32,7 @@ import { isReduced } from "../../app/health.ts";
  * - A fix fails too, many more clusters fail, or a workload goes down during a lesser failure: AppFailed again (alert-change.ts:
  *   keep).
  * - The rollout of a fix hides a failure: no event, and the alert stays open (app/alert.ts).
- * - A failing app is healthy again, or only edited: its alert is resolved (alert-change.ts: end, ease).
+ * - A failing app is healthy again, or only edited: its alert is resolved (alert-change.ts: resolve, downgrade).
  * - An app of a shared alert recovers, then fails: it gets its own alert (alert-change.ts: `isStillExpected`).
  * - A revert restores the content that ran: AppRecovered, also after a warning (recovery.ts).
  * - Pods show a problem before the grace period ends: AppWarning, once (warning-change.ts).
@@ -49,7 +49,7 @@ export function detectAppChange(bundle: TargetBundle, context: AppReportContext)
   if (compared.isNew && !context.isAdmitted) return undefined;
   const alert = computeAlertStep(compared, context);
   return (
-    detectSuccess(compared, { endsAlert: alert.step === "end" }, context) ??
+    detectSuccess(compared, { endsAlert: alert.step === "resolve" }, context) ??
     detectAlertChange(compared, alert, context) ??
     detectWarning(compared, context) ??
     detectWarningRecovery(compared, context) ??
@@ -76,7 +76,7 @@ export function listExpectedChanges(bundle: TargetBundle, context: AppReportCont
   );
 }
 
-const ownEvents = new Set<AppEvent>(["AppFailed", "AppWarning", "AppRecovered", "AppRemoved"]);
+const neverSideEffects = new Set<AppEvent>(["AppFailed", "AppWarning", "AppRecovered", "AppRemoved"]);
 
 /**
  * True if the app only changes as a side effect of another: as the bundle of its parent folder, or through options that Fleet has
@@ -87,7 +87,7 @@ export function isSideEffect(change: AppChange): boolean {
   if (context === undefined) return false;
   const { byName } = context.targetBundles;
   const bundle = byName.get(after.identity.bundle);
-  if (bundle === undefined || ownEvents.has(event) || (before && isAppUnsettled(before.record))) return false;
+  if (bundle === undefined || neverSideEffects.has(event) || (before && isAppUnsettled(before.record))) return false;
   const ran = before?.record.ran;
   if (hasOnlyChildChanges(bundle, { before: ran, isChanged: createSameCommitTest(bundle, byName) })) return true;
   return hasOptionsFromFleet(change, bundle, context) && isSameValue(ran?.versions, bundle.facts.versions);

@@ -33,9 +33,9 @@ export interface AppRecords {
 
 export function collectAppRecords(
   state: DeliveryState,
-  { rule, identity: some }: { rule: Rule; identity: StreamIdentity },
+  { rule, identity: anyIdentity }: { rule: Rule; identity: StreamIdentity },
 ): AppRecords {
-  const identity = { ...some, subject: "" };
+  const identity = { ...anyIdentity, subject: "" };
   const key = toStreamKey(identity);
   const own = state.streams.get(key);
   const appStreams = listStreamsByName(state, getStreamGitRepoName({ identity })).filter((it) =>

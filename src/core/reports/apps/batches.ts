@@ -32,23 +32,23 @@ export interface ChangeBatch {
 const problemEvents: ReadonlySet<AppEvent> = new Set<AppEvent>(["AppFailed", "AppWarning", "AppRecovered"]);
 
 export function groupIntoBatches(changes: readonly AppChange[]): readonly ChangeBatch[] {
-  const appStreamOf = ({ before }: AppChange) => (before && isAppUnsettled(before.record) ? before.stream : undefined);
+  const getOpenStream = ({ before }: AppChange) => (before && isAppUnsettled(before.record) ? before.stream : undefined);
   const sorted = changes.toSorted((one, other) => compareApps(one.after, other.after));
   const groups = Map.groupBy(sorted, (it) =>
     JSON.stringify([
       it.event,
       it.cause,
       problemEvents.has(it.event) && it.after.identity.stage,
-      appStreamOf(it)?.key,
+      getOpenStream(it)?.key,
       it.isUpdate,
     ]),
   );
   return [...groups.values()].flatMap((same) => {
     const { expected = [], due = [] } = Object.groupBy(same, (it) => (it.timing === "expected" ? "expected" : "due"));
-    // A warning names one fault for all its apps.
+    // A warning names one Pod failure for all its apps.
     const parts = [...Map.groupBy(due, (it) => (it.event === "AppWarning" ? it.details?.podFault : "")).values()];
     return parts.flatMap((part) =>
-      part.slice(0, 1).map((first) => ({ event: first.event, appStream: appStreamOf(first), changes: part, expected })),
+      part.slice(0, 1).map((first) => ({ event: first.event, appStream: getOpenStream(first), changes: part, expected })),
     );
   });
 }
@@ -72,11 +72,11 @@ export class BatchWindow {
   /** The next value of `AppReportState.appWaits`. */
   readonly waits = new Map<string, number>();
   readonly #before: AppReportState["appWaits"];
-  readonly #alarm: WakeTimer;
+  readonly #timer: WakeTimer;
 
   constructor({ appWaits }: AppReportState, timer: WakeTimer) {
     this.#before = appWaits;
-    this.#alarm = timer;
+    this.#timer = timer;
   }
 
   /**
@@ -84,14 +84,14 @@ export class BatchWindow {
    * call this.
    */
   markWaiting(name: string): number {
-    const sinceMs = this.#before?.get(name) ?? this.#alarm.now;
+    const sinceMs = this.#before?.get(name) ?? this.#timer.now;
     this.waits.set(name, sinceMs);
     return sinceMs;
   }
 
   /** When the batch began to wait. */
   getStartMs({ event, changes }: ChangeBatch): number {
-    return changes.reduce((ms, it) => Math.min(ms, this.#before?.get(getWaitKey(event, it)) ?? ms), this.#alarm.now);
+    return changes.reduce((ms, it) => Math.min(ms, this.#before?.get(getWaitKey(event, it)) ?? ms), this.#timer.now);
   }
 
   /** `awaitsDetails`: a response from the git host is pending. */
@@ -103,6 +103,6 @@ export class BatchWindow {
     const isOfSameApp = (other: AppChange) => changes.some((it) => it.after.identity.bundle === other.after.identity.bundle);
     if (isComplete && !(event === "AppWarning" && expected.some(isOfSameApp))) return true;
     const sinceMs = changes.reduce((ms, it) => Math.min(ms, this.markWaiting(getWaitKey(event, it))), Infinity);
-    return this.#alarm.hasPassed(sinceMs + (isComplete ? otherStagesMs : batchWaitMs));
+    return this.#timer.hasPassed(sinceMs + (isComplete ? otherStagesMs : batchWaitMs));
   }
 }

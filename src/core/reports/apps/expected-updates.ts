@@ -24,7 +24,7 @@ import { stallCause } from "./git-repo-failure.ts";
 /** A GitRepo that polls less often is unlikely to get a commit while a sibling's message waits. */
 const pollingMaxMs = 60_000;
 
-/** `AppChange.cause`, made comparable across GitRepos. A cluster or a server can harm the apps of any repository. */
+/** `AppChange.cause`, made comparable across GitRepos. A cluster or a server can break the apps of any repository. */
 export function computeSharedCause(
   change: AppChange,
   rule: Rule,

@@ -45,10 +45,12 @@ export function reserveRecords(
   const unrecorded = [...instances.values()].filter(
     (it) => it.bundle.isOnTarget && (findAppRecord(it)?.record.isGone ?? !findAppRecord(it)),
   );
-  const divided = [...Map.groupBy(unrecorded, (it) => it.bundle.facts.name).values()].filter((it) => it.length > 1).flat();
+  const inSeveralStages = [...Map.groupBy(unrecorded, (it) => it.bundle.facts.name).values()]
+    .filter((it) => it.length > 1)
+    .flat();
   storeAppRecords(
     appRecords,
-    { records: divided.map((it) => buildNextRecord(findAppRecord(it), getIdentityFields(it))), into: stream },
+    { records: inSeveralStages.map((it) => buildNextRecord(findAppRecord(it), getIdentityFields(it))), into: stream },
     timer.now,
   );
 }
@@ -128,12 +130,12 @@ interface TransferTargets {
 function transferFailure(previous: PreviousRecord, { instances, store }: TransferTargets): ReportedFailure | undefined {
   const { failure } = previous.record;
   if (failure === undefined) return undefined;
-  const successors = findSuccessors(previous, instances).filter(({ unit: instance }) => {
+  const successors = findSuccessors(previous, instances).filter(({ instance }) => {
     // An instance that has an alert under another key keeps that alert.
     const own = findAppRecord(instance);
     return own !== undefined && (own.stream === previous.stream || !isAppUnsettled(own.record));
   });
-  for (const { unit: instance, clusters } of successors) {
+  for (const { instance, clusters } of successors) {
     const { record } = findAppRecord(instance) ?? previous;
     const isReported = record.failure !== undefined && record.failure.isUnreported !== true;
     const fingerprint =
@@ -157,7 +159,7 @@ function findSuccessors({ record: { failure }, instance: own }: PreviousRecord, 
     // Such a failure counts for all clusters of its instance, so it moves only if that instance is gone.
     const unhealthy = others.filter((it) => it.bundle.phase !== "ready");
     const successors = own === undefined ? (unhealthy.length > 0 ? unhealthy : others.slice(0, 1)) : [];
-    return successors.map((instance) => ({ unit: instance, clusters: undefined }));
+    return successors.map((instance) => ({ instance, clusters: undefined }));
   }
   const failedOn = (instance: AppInstance) =>
     instance.bundle
@@ -165,5 +167,5 @@ function findSuccessors({ record: { failure }, instance: own }: PreviousRecord, 
       .map((it) => toShortHash(it.key))
       .filter((it) => failed.includes(it));
   if (others.length === 0 || (own !== undefined && failedOn(own).length === failed.length)) return [];
-  return others.map((instance) => ({ unit: instance, clusters: failedOn(instance) })).filter((it) => it.clusters.length > 0);
+  return others.map((instance) => ({ instance, clusters: failedOn(instance) })).filter((it) => it.clusters.length > 0);
 }

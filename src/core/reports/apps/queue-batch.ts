@@ -35,7 +35,7 @@ interface BatchOptions extends Omit<AppMessageSources, "rule"> {
 export function queueBatch(appRecords: AppRecords, options: BatchOptions, now: number): DeliveryEffect[] {
   const { batch } = options;
   const effects: DeliveryEffect[] = [];
-  const { asked: accepted = [], unasked: rejected = [] } = Object.groupBy(batch.changes, (change) => {
+  const { accepted = [], rejected = [] } = Object.groupBy(batch.changes, (change) => {
     const message =
       mayReportChange(appRecords.rule, change) && needsFilter(appRecords.rule, change)
         ? buildAppMessage([change], { ...options, rule: appRecords.rule })
@@ -44,7 +44,7 @@ export function queueBatch(appRecords: AppRecords, options: BatchOptions, now: n
       message && evaluateRuleFilter(appRecords.rule, { ...message, ...(endsOwnFailure(change) && { endsFailure: true }) });
     if (message && result?.kind === "error")
       effects.push(...recordFilterError(appRecords.state, { ...appRecords, message, error: result.error }));
-    return mayReportChange(appRecords.rule, change) && (result?.kind ?? "yes") === "yes" ? "asked" : "unasked";
+    return mayReportChange(appRecords.rule, change) && (result?.kind ?? "yes") === "yes" ? "accepted" : "rejected";
   });
   storeAppRecords(appRecords, { records: rejected.flatMap(buildUnreportedRecord) }, now);
   for (const routed of groupByRoute(accepted, { ...options, rule: appRecords.rule })) {
@@ -200,9 +200,9 @@ function mayReplaceResolve(waiting: Message, next: Message): boolean {
 }
 
 function isAboutSameApps(one: Message, other: Message): boolean {
-  const appsOf = ({ appUpdate }: Message) => [appUpdate?.alertKey, appUpdate?.count, appUpdate?.listed.map((it) => it.bundle)];
+  const getApps = ({ appUpdate }: Message) => [appUpdate?.alertKey, appUpdate?.count, appUpdate?.listed.map((it) => it.bundle)];
   const getStages = ({ stages = [] }: Message) => stages.map(getClusterStageName).filter(Boolean);
-  return isSameValue([appsOf(one), getStages(one)], [appsOf(other), getStages(other)]);
+  return isSameValue([getApps(one), getStages(one)], [getApps(other), getStages(other)]);
 }
 
 function isSuccess({ event }: Message): boolean {

@@ -71,17 +71,17 @@ import { awaitsVerdicts } from "./sibling-wait.ts";
 
 interface EvaluatedStream {
   /** The GitRepo's own stream. */
-  readonly followed: ReconciledStream;
+  readonly reconciled: ReconciledStream;
   readonly rollout: Rollout;
 }
 
 /** Costs O(the target's bundles). */
 export function reportApps(
   state: DeliveryState,
-  { followed, rollout }: EvaluatedStream,
+  { reconciled, rollout }: EvaluatedStream,
   now: number,
 ): { wakeAtMs: number; effects: DeliveryEffect[] } {
-  const { stream, rule, graph } = followed;
+  const { stream, rule, graph } = reconciled;
   const { targetBundles, gitRepo } = rollout;
   if (stream.apps !== undefined && !hasAppEvents(rule)) setReportedApps(stream, undefined);
   if (stream.repo !== gitRepo.repo || targetBundles === undefined || !hasAppEvents(rule))
@@ -96,7 +96,7 @@ export function reportApps(
   const timer = new WakeTimer(now);
   const batchWindow = new BatchWindow(stream, timer);
   const isFirstEvaluation = stream.apps === undefined;
-  const isAdmitted = advanceAppsCommit({ ...followed, rollout }, { batchWindow, timer });
+  const isAdmitted = advanceAppsCommit({ ...reconciled, rollout }, { batchWindow, timer });
   const lookups = {
     getIdentity: createAppResolver(rollout, stream.ledger).getIdentity,
     getEntries: createChangeFinder(stream.ledger, targetBundles),
@@ -146,13 +146,13 @@ function advanceAppsCommit(
   const { commit, forceSyncGeneration } = rollout.key;
   if (commit === unknownCommit || commit === apps.commit) return commit !== unknownCommit;
   const awaitsGitSinceMs = Math.min(stream.awaitsGitSinceMs, stream.appWaits?.get("order") ?? Infinity);
-  const known = addGitDeadline(graph, { stream: { guessed, awaitsGitSinceMs }, rule }, timer.now);
-  const relation = createCommitOrder({ rule, rollout, journal }, known);
+  const timedGraph = addGitDeadline(graph, { stream: { guessed, awaitsGitSinceMs }, rule }, timer.now);
+  const relation = createCommitOrder({ rule, rollout, journal }, timedGraph);
   const seen = apps.commit === "" ? [] : [{ epoch: 0, commit: apps.commit }];
   const admission = admitCommit({ seen, candidate: { commit, wanted: rollout.wanted } }, (base) => relation(base, commit));
   if (admission.kind === "awaitGit") {
     batchWindow.markWaiting("order");
-    timer.hasPassed(known.deadlineMs);
+    timer.hasPassed(timedGraph.deadlineMs);
   }
   if (admission.kind !== "admit") return false;
   setReportedApps(stream, {

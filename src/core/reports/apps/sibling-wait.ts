@@ -48,22 +48,22 @@ interface QueuedMessage {
 export function coordinateWithSiblings(appRecords: AppRecords, queued: QueuedMessage): readonly Partial<AppUpdate>[] {
   const { state, rule } = appRecords;
   const { stream, message, opensAlert, beganMs = message.createdMs } = queued;
-  const joins = getPresetJoinMode(rule.config);
-  const wait = joins && { ...buildSiblingWait(appRecords, queued), untilMs: beganMs + waitMaxMs[joins] };
+  const joinMode = getPresetJoinMode(rule.config);
+  const wait = joinMode && { ...buildSiblingWait(appRecords, queued), untilMs: beganMs + waitMaxMs[joinMode] };
   const part = { stream, rule, message };
   const isNewAlert = isPager(rule.config) && opensAlert && message.event === "AppFailed";
   if (isNewAlert) setSharedAlert(stream, chooseAlert(state, { ...part, changes: queued.batch.changes }, wait));
-  setSiblingWait(stream, joins === "message" || isNewAlert ? wait : undefined);
+  setSiblingWait(stream, joinMode === "message" || isNewAlert ? wait : undefined);
   // Converts an app's own alert into a shared alert with one member, so that it can get another key or be taken over by another
   // stream.
   const asShared = () => stream.sharedAlert ?? newUnsharedAlert(part, message.appUpdate?.alertKey);
-  if (joins === "alert" && queued.isWorse)
+  if (joinMode === "alert" && queued.isWorse)
     setSharedAlert(stream, { ...asShared(), escalations: incrementEscalations(stream.sharedAlert?.escalations) });
   if (isPager(rule.config) && message.endsFailure === true && queued.batch.changes.some(mayHaveMoved))
     return listSharedAlertKeys(asShared()).map((it) => ({ ...it, mayHaveMoved: true }));
   if (stream.sharedAlert !== undefined)
     return listSharedAlertKeys(stream.sharedAlert).slice(message.endsFailure === true ? 0 : -1);
-  return [joins === "message" ? { cause: wait?.cause } : {}];
+  return [joinMode === "message" ? { cause: wait?.cause } : {}];
 }
 
 /** The alert of a new failure; undefined if it gets the stream's own key. */
@@ -80,8 +80,8 @@ export function awaitsVerdicts(
   const { state, rule } = appRecords;
   if (event !== "AppFailed" || getPresetJoinMode(rule.config) === undefined || state.toEvaluate.size === 0) return false;
   const [first] = changes as [AppChange];
-  const prospect = stream.forecast?.expected[getExpectedUpdateKey(computeSharedCause(first, rule, rollout.gitRepo), first)];
-  const isSudden = first.before?.record.failure === undefined && timer.now < (prospect?.sinceMs ?? 0) + verdictsMs;
+  const expected = stream.forecast?.expected[getExpectedUpdateKey(computeSharedCause(first, rule, rollout.gitRepo), first)];
+  const isSudden = first.before?.record.failure === undefined && timer.now < (expected?.sinceMs ?? 0) + verdictsMs;
   return isSudden && !timer.hasPassed(batchWindow.markWaiting("verdicts") + verdictsMs);
 }
 

@@ -24,13 +24,13 @@ export function addSimilarFailures(
 ): readonly AppChange[] {
   const opening = updates.filter((it) => opensAlert(it) && it.after.clusterStage !== undefined);
   if (opening.length === 0) return updates;
-  const leaders = new Map(opening.toReversed().map((it) => [it.after.identity.bundle, it]));
+  const firstFailures = new Map(opening.toReversed().map((it) => [it.after.identity.bundle, it]));
   const byKey = new Map(updates.map((it) => [getAppRecordKey(it.after), it]));
   const similar = [...instances].flatMap(([key, instance]) => {
-    const [leader, own] = [leaders.get(instance.bundle.facts.name), byKey.get(key)];
-    if (leader === undefined) return [];
-    const change = own?.event === "AppFailed" ? own : anticipateFailure(instance, { leader, whole });
-    return change !== undefined && isSimilarFailure(change, leader) && isReportable(change) ? [change] : [];
+    const [first, own] = [firstFailures.get(instance.bundle.facts.name), byKey.get(key)];
+    if (first === undefined) return [];
+    const change = own?.event === "AppFailed" ? own : anticipateFailure(instance, { first, whole });
+    return change !== undefined && isSimilarFailure(change, first) && isReportable(change) ? [change] : [];
   });
   // The order of the stages' deadlines is arbitrary. So the earliest stage supplies the cause, and apps with similar failures get
   // the same one.
@@ -45,10 +45,10 @@ function opensAlert({ event, isUpdate }: AppChange): boolean {
 }
 
 /** The cause of a failure that no change introduced is derived from its clusters, so it differs in each stage. */
-function isSimilarFailure(change: AppChange, leader: AppChange): boolean {
-  const areLater = change.details?.isLater === true && leader.details?.isLater === true;
-  const isSameSeverity = change.after.failure?.harm === leader.after.failure?.harm;
-  return opensAlert(change) && isSameSeverity && (areLater || change.cause === leader.cause);
+function isSimilarFailure(change: AppChange, first: AppChange): boolean {
+  const areLater = change.details?.isLater === true && first.details?.isLater === true;
+  const isSameSeverity = change.after.failure?.harm === first.after.failure?.harm;
+  return opensAlert(change) && isSameSeverity && (areLater || change.cause === first.cause);
 }
 
 function copyCause({ cause }: AppChange, change: AppChange): AppChange {
@@ -62,13 +62,13 @@ function copyCause({ cause }: AppChange, change: AppChange): AppChange {
  */
 function anticipateFailure(
   { bundle, context }: AppInstance,
-  { leader, whole }: { leader: AppChange; whole: AppReportContext },
+  { first, whole }: { first: AppChange; whole: AppReportContext },
 ): AppChange | undefined {
   const compared = compareApp(bundle, context);
   const all = whole.targetBundles.byName.get(bundle.facts.name)?.failed;
   const hasAlert = compared.reported?.failure !== undefined && isAppUnsettled(compared.reported);
-  const failsAgainWithLeader = compared.before?.stream === leader.before?.stream && mayFailAgain(compared);
-  if (!all?.failure || leader.verdict === undefined || (hasAlert && !failsAgainWithLeader)) return undefined;
+  const failsAgainWithFirst = compared.before?.stream === first.before?.stream && mayFailAgain(compared);
+  if (!all?.failure || first.verdict === undefined || (hasAlert && !failsAgainWithFirst)) return undefined;
   const { failed, failedNames } = all.clusters;
   const failing = bundle
     .clusters()
@@ -88,7 +88,7 @@ function anticipateFailure(
   const harm = failing.every(isOnlyEdited) ? "edited" : "down";
   const health = {
     kind: "failed",
-    verdict: { ...leader.verdict, failure, clusters },
+    verdict: { ...first.verdict, failure, clusters },
     commitVerdict: undefined,
     during: "thisCommit",
     harm,

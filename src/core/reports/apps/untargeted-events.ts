@@ -71,16 +71,16 @@ function buildMessages(losses: readonly UntargetedBundle[], { rule, view, memory
   const lost = [...Map.groupBy(losses, (it) => it.bundleName)].flatMap(([name, places]) => {
     const bundle = memory.bundlesByName.get(name);
     const identity = apps.getIdentity(bundle ?? { name });
-    const stageOn = ({ former }: UntargetedBundle) =>
+    const getPreviousStage = ({ former }: UntargetedBundle) =>
       resolveStage({
         target: rule.target,
         named: identity.stage,
         cluster: { name: "", isProduction: undefined, ...former?.stage },
       });
     const accepted = [...Map.groupBy(places, (it) => JSON.stringify(it.former?.stage)).values()]
-      .filter((same) => mayAcceptApp(rule, { identity, stages: same.slice(0, 1).map(stageOn) }, { type: event }))
+      .filter((same) => mayAcceptApp(rule, { identity, stages: same.slice(0, 1).map(getPreviousStage) }, { type: event }))
       .flat();
-    const after = { identity, stages: listDistinctStages(accepted.map(stageOn)), serial: 0, landings: [] };
+    const after = { identity, stages: listDistinctStages(accepted.map(getPreviousStage)), serial: 0, landings: [] };
     const details = { removal: bundle?.keepsResources === true ? "unmanaged" : "uninstalled" } as const;
     const change = { event, before: undefined, after, cause: "", timing: "due", entries: [], changedBy: "", details } as const;
     return accepted.length === 0 ? [] : { change, places: accepted };
@@ -151,13 +151,16 @@ export function closeUntargetedStream(
   const base = composeEventMessage({ event: "AppRemoved", target, gitRepo, key: rollout.key, startedMs: now, failure: "" }, now);
   // The stream does not store its apps. The GitRepo's name represents them all, and the subject ends with the first one's Bundle.
   const listed = [{ name: gitRepo.app?.name ?? gitRepo.name, namespace: "", bundle: identity.subject.split("/").at(-1) ?? "" }];
-  const appNews = { alertKey: "", listed, count: 1, pushes: [], harm: "down" } as const;
+  const commonFields = { alertKey: "", listed, count: 1, pushes: [], harm: "down" } as const;
   const closingFields: Pick<Message, "event" | "appUpdate"> = isResolved
     ? {
         event: "AppRecovered",
-        appUpdate: { ...appNews, remark: "Its clusters are targeted again, or were removed intentionally" },
+        appUpdate: { ...commonFields, remark: "Its clusters are targeted again, or were removed intentionally" },
       }
-    : { event: "AppRemoved", appUpdate: { ...appNews, removal: "unreported", remark: "Its clusters were not targeted again" } };
+    : {
+        event: "AppRemoved",
+        appUpdate: { ...commonFields, removal: "unreported", remark: "Its clusters were not targeted again" },
+      };
   const isAlert = getLastReported(stream)?.event !== "AppRemoved" || stream.queue.at(-1)?.endsFailure === true;
   const closing = isAlert ? { ...rule, when: null } : { ...rule, events: new Set([]) };
   const message = addAlertKey({ ...base, ...closingFields, endsFailure: true }, identity.subject);

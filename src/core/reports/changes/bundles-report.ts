@@ -30,7 +30,7 @@ export function buildBundlesReport(params: MessageParams, landings: BundlesRepor
   if (targetBundles === undefined || getHelmOpName(gitRepo.name) !== null) return undefined;
   const { byName, isWritten, isSettled, leaving } = targetBundles;
   const bundles = listSortedBundles(rollout);
-  const [apps, shortNameOf, versionsOf] = [
+  const [apps, shortenName, getVersions] = [
     createAppResolver(rollout, ledger),
     createNameShortener(gitRepo, ledger.truncatedFolders),
     createVersionFinder(params),
@@ -42,15 +42,15 @@ export function buildBundlesReport(params: MessageParams, landings: BundlesRepor
     const own = health.kind === "ready" ? undefined : health.commitVerdict;
     const failed = health.kind === "failed" && health.during === "anotherCommit" ? health.verdict : undefined;
     const { name, releaseName, releaseNamespace, isConfiguration } = record;
-    const isLikeTarget =
+    const matchesTargetCounts =
       clusterCount === rollout.clusters.total &&
       (phase === "deploying" || (own ?? rollout).clusters.offline === 0) &&
       phase !== "failed";
     return {
       ...describeContent([bundle], params),
-      names: { name, shortName: shortNameOf(name), releaseName, releaseNamespace, isConfiguration, app: apps.getOwnName(name) },
+      names: { name, shortName: shortenName(name), releaseName, releaseNamespace, isConfiguration, app: apps.getOwnName(name) },
       revision: facts.revision,
-      versions: isKnown ? versionsOf(facts) : undefined,
+      versions: isKnown ? getVersions(facts) : undefined,
       rollout: own
         ? { ...toMessageRollout(own), phase }
         : { phase, failure: null, clusters: targetBundles.countClusters([name]), waitingFor: [] },
@@ -60,7 +60,7 @@ export function buildBundlesReport(params: MessageParams, landings: BundlesRepor
       isSkipped: bundle.isSkipped,
       runsWellMeanwhile: bundle.isStillHealthy,
       isUnready: isUnready(bundle, rollout),
-      clusters: isLikeTarget ? undefined : listHistoryClusters(bundle.clusters(), gitRepo.namespace),
+      clusters: matchesTargetCounts ? undefined : listHistoryClusters(bundle.clusters(), gitRepo.namespace),
     };
   });
   const count = isWritten ? byName.size : undefined;

@@ -33,9 +33,9 @@ export function computeCommitChange(params: MessageParams): CommitChange {
   const isForwards = rolledBackFrom === "" && admission.relation !== "diverged";
   const wasFailing =
     received.hasOpenFailure && params.focus?.isAdditional !== true && rollout.failure?.standingSinceMs !== undefined;
-  const isAsBefore = { deploying: true, ready: !received.hasOpenFailure, failed: wasFailing }[rollout.phase];
-  const isQuiet = !changed && !includesReplaced && !hasLedgerUpdates(params);
-  return { changed, includesReplaced, isUnchanged: isQuiet && isForwards && isAsBefore };
+  const isSamePhase = { deploying: true, ready: !received.hasOpenFailure, failed: wasFailing }[rollout.phase];
+  const hasNoUpdates = !changed && !includesReplaced && !hasLedgerUpdates(params);
+  return { changed, includesReplaced, isUnchanged: hasNoUpdates && isForwards && isSamePhase };
 }
 
 /** True if `unchanged: skip` suppresses the message. An outcome is still sent if the receiver shows a state that needs one. */

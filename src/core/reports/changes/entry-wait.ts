@@ -84,12 +84,12 @@ function getDueMs({ state: { wait, ms, commit } }: Entry, { key, startedMs }: Ro
 
 function shouldReportWait({ reason, ms }: EntryWait, entry: Entry, rollout: Rollout): boolean {
   const reportedReason = entry.state.wait?.reason;
-  const [isPodFault, wasPodFault] = [
+  const [isPodFailure, wasPodFailure] = [
     entry.details.cause?.podFault !== undefined && isPodCause(reason),
     isPodCause(reportedReason ?? ""),
   ];
   // A crashing Pod shows no failure between its crashes.
-  if (isPodFault !== wasPodFault) return isPodFault;
+  if (isPodFailure !== wasPodFailure) return isPodFailure;
   const isOther = reportedReason === undefined || (reason !== "" && stripPodCounts(reason) !== stripPodCounts(reportedReason));
   return isOther && ms >= getDueMs(entry, rollout);
 }

@@ -164,10 +164,10 @@ function describePartialSuccess(
   ledger: Ledger,
   { rule, rollout, now }: LedgerContext,
 ): Pick<SuccessSnapshot, "hasSettled" | "getOtherFailingApps"> {
-  const hasRunThere = (entry: Entry, name: string) =>
+  const hasRunOnItsClusters = (entry: Entry, name: string) =>
     getEntryHealthySinceMs(entry, byName.get(name)) + rule.timing.settleMs <= now;
   const runsWithCommit = (entry: Entry, name: string) =>
-    isSettled && ((byName.get(name)?.phase ?? "ready") === "ready" || hasRunThere(entry, name));
+    isSettled && ((byName.get(name)?.phase ?? "ready") === "ready" || hasRunOnItsClusters(entry, name));
   const runs = (entry: Entry, name: string) =>
     !leaving.has(name) &&
     (runsWithCommit(entry, name) || (byName.get(name)?.isHealthyAfterJobFailure === true && isIntact(entry, ledger)));

@@ -152,6 +152,6 @@ export function listMessageStages({ event, rollout: { changes }, endsFailure }: 
 }
 
 function getChangedClusters(changes: RolloutChanges | undefined): SelectionsByBundle | undefined {
-  const placed = [...(changes?.changed ?? []), ...(changes?.removed ?? [])].filter((it) => it.places !== undefined);
-  return placed.length === 0 ? undefined : Object.fromEntries(placed.map((it) => [it.name, it.places]));
+  const withClusters = [...(changes?.changed ?? []), ...(changes?.removed ?? [])].filter((it) => it.places !== undefined);
+  return withClusters.length === 0 ? undefined : Object.fromEntries(withClusters.map((it) => [it.name, it.places]));
 }

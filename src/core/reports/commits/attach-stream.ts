@@ -68,7 +68,7 @@ function resetForRepository(stream: StreamState, commit: string): void {
   clearLastError(stream);
   setStuckReport(stream, undefined);
   if (stream.apps !== undefined) setReportedApps(stream, { ...stream.apps, commit: "", rolledBackFrom: "" });
-  // Unplaced messages are about the previous repository's commits, and were never stored.
+  // The messages to requeue are about the previous repository's commits, and were never stored.
   dropMessagesToRequeue(stream);
 }
 

@@ -56,8 +56,8 @@ export function collectResultsToReport(
 
 /** True for a commit that has no mark, and gets none even in a rollback: it never ran, or it was skipped as unchanged. */
 function staysUnmarked(seenCommit: SeenCommit): boolean {
-  const isLeftOutAsUnchanged = seenCommit.isSkipped === true && seenCommit.change === "none";
-  return seenCommit.shows === "" && (!hasCommitRun(seenCommit) || isLeftOutAsUnchanged);
+  const isSkippedAsUnchanged = seenCommit.isSkipped === true && seenCommit.change === "none";
+  return seenCommit.shows === "" && (!hasCommitRun(seenCommit) || isSkippedAsUnchanged);
 }
 
 function isSuccess(result: CommitResult["result"]): boolean {

@@ -40,7 +40,7 @@ export function decideWithTimeout(
   const bare = decideReport({ ...input, details, ledger, pullRequestsPending: true }, graph, now);
   // A message that the rule rejects without its pull requests may be accepted with them.
   const wakeAtMs = bare.kind === "nothing" ? bare.wakeAtMs : Infinity;
-  return { decision: bare.kind === "say" ? bare : { ...complete, wakeAtMs }, isMissingDetails: true };
+  return { decision: bare.kind === "send" ? bare : { ...complete, wakeAtMs }, isMissingDetails: true };
 }
 
 export function giveUpIfPending<Result>(result: Result | UnknownResult): Result | "unknownEver" {

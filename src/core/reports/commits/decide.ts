@@ -41,11 +41,11 @@ import { unknownCommit } from "../../verdict/empty-values.ts";
  */
 const pendingUpdateRatio = 0.02;
 /** Comments and deployments are updated less often. */
-const looseUpdateMs = 300_000;
+const slowUpdateMs = 300_000;
 /** The pause for each comment that an update edits: 100 edits an hour, of the 500 that GitHub allows. */
 const commentUpdateMs = 36_000;
 /** Pauses grow with the rollout's age: failing on more and more clusters for a day costs about thirty edits. */
-const looseUpdateRatio = 0.2;
+const slowUpdateRatio = 0.2;
 
 /**
  * The decision about a rollout in one stream. execute-decision.ts acts on it.
@@ -56,7 +56,7 @@ const looseUpdateRatio = 0.2;
  * - awaitGit: the order of the commits is not known.
  * - awaitDetails: the order is known, but pull requests or other details of the message are not.
  * - unconfirmed: the commit is older or rewritten, and is not known to be Fleet's desired commit.
- * - say: send the message.
+ * - send: send the message.
  */
 export type ReportDecision =
   | { readonly kind: "nothing"; readonly reason: SkipReason; readonly wakeAtMs: number }
@@ -66,9 +66,9 @@ export type ReportDecision =
   | { readonly kind: "awaitGit"; readonly wakeAtMs: number }
   | { readonly kind: "awaitDetails"; readonly wakeAtMs: number }
   | { readonly kind: "unconfirmed"; readonly reason: "behind" | "diverged" }
-  | { readonly kind: "say"; readonly message: Message };
+  | { readonly kind: "send"; readonly message: Message };
 
-type SkipReason = "said" | "notAsked" | "suspended" | "firstSight" | "tooSoon";
+type SkipReason = "upToDate" | "filteredOut" | "suspended" | "firstObservation" | "tooSoon";
 
 const sendNothing = (reason: SkipReason, wakeAtMs = Infinity): ReportDecision => ({ kind: "nothing", reason, wakeAtMs });
 
@@ -83,12 +83,12 @@ export interface DecisionInput
 /** The decision for a rollout that the stream ignores, or observes for the first time; null for any other. */
 export function decideIfIgnored({ stream, rule, rollout }: ReportContext, now: number): ReportDecision | null {
   if (isMutedFor(rule, rollout.gitRepo)) return sendNothing("suspended");
-  if (rollout.key.commit === unknownCommit) return sendNothing("firstSight");
+  if (rollout.key.commit === unknownCommit) return sendNothing("firstObservation");
   // The stream of a preview or an application may begin after its rollout has ended.
   if (stream.origin !== "" || isFollowedSubject(stream.identity.subject) || isNewGitRepo(rollout, rule, now)) return null;
   if (listPossiblePositions(predictReceived(stream, rule)).length > 0) return null;
   if (rollout.phase === "ready" && !getDestinationTraits(rule.config.type).keepsRollouts) return { kind: "settled" };
-  return rollout.phase === "deploying" && isAlreadySettled(rollout) ? sendNothing("firstSight") : null;
+  return rollout.phase === "deploying" && isAlreadySettled(rollout) ? sendNothing("firstObservation") : null;
 }
 
 /**
@@ -109,7 +109,7 @@ export function decideReport(
   const admission = admitCommit({ seen: positions, candidate: { commit, wanted: rollout.wanted } }, (base) =>
     relation(base, commit),
   );
-  // Unplaced messages were decided earlier, so they must be queued first.
+  // The messages in `toRequeue` were decided earlier, so they must be queued first.
   if (admission.kind === "awaitGit" || stream.toRequeue.length > 0) return { kind: "awaitGit", wakeAtMs: graph.deadlineMs };
   if (admission.kind === "unconfirmed") return admission;
   const rollback = detectRollback(received, { ...admission, commit }, { relation });
@@ -122,16 +122,16 @@ export function decideReport(
     : [];
   // Mark no other commit as failed yet: the commit that the clusters run may soon count as deployed.
   const due = rollout.previous?.hasSettled === false ? all.filter(({ result }) => result !== "failed") : all;
-  const isBare = others.pullRequestsPending === true;
-  const proven = isBare ? due.filter((it) => !isSuccess(it) || hasRunItself(it, journal)) : due;
+  const omitsPullRequests = others.pullRequestsPending === true;
+  const proven = omitsPullRequests ? due.filter((it) => !isSuccess(it) || hasRunItself(it, journal)) : due;
   const commitResults = filterResultsByApp(proven, { rule, rollout, journal, ledger });
   const event =
     newEvent ??
     (keepsRollouts
       ? getHistoryResendEvent({ received, rollout, journal, ledger, ...others })
       : getResendEvent(positions, { rule, rollout, commitResults }));
-  if (event === null) return sendNothing("said");
-  if (!mayAcceptEvent(rule, { type: event })) return sendNothing("notAsked");
+  if (event === null) return sendNothing("upToDate");
+  if (!mayAcceptEvent(rule, { type: event })) return sendNothing("filteredOut");
   const isRestated = newEvent === null;
   const params: MessageParams = {
     stream,
@@ -151,7 +151,7 @@ export function decideReport(
   const dueMs = getEarliestSendMs(params, now);
   if (dueMs > now) return sendNothing("tooSoon", dueMs);
   const awaitsLedger =
-    isBehind && !isBare && (listsPullRequests(params) || mayBeUnrelated(params) || commitResults.some(isSuccess));
+    isBehind && !omitsPullRequests && (listsPullRequests(params) || mayBeUnrelated(params) || commitResults.some(isSuccess));
   return decideMessage(params, { graph: details ?? graph, awaitsLedger }, now);
 }
 
@@ -194,21 +194,21 @@ function decideMessage(
   now: number,
 ): ReportDecision {
   const { stream, received, rule, rollout } = params;
-  const bare = buildBaseMessage(params, now);
-  if (!mayAcceptWithGitData(rule, bare)) return sendNothing("notAsked");
+  const base = buildBaseMessage(params, now);
+  if (!mayAcceptWithGitData(rule, base)) return sendNothing("filteredOut");
   if (awaitsLedger) return awaitDetails;
-  if (isSkippedAsUnchanged(params, bare)) return sendNothing("notAsked");
+  if (isSkippedAsUnchanged(params, base)) return sendNothing("filteredOut");
   const { preview } = graph;
-  const complete = getDestinationTraits(rule.config.type).keepsRollouts ? addHistoryDetails : addGitDetails;
+  const addDetails = getDestinationTraits(rule.config.type).keepsRollouts ? addHistoryDetails : addGitDetails;
   const message: Message | null = preview
-    ? { ...bare, pullRequests: [{ ...preview, isPreview: true }] }
-    : complete(params, bare, graph);
+    ? { ...base, pullRequests: [{ ...preview, isPreview: true }] }
+    : addDetails(params, base, graph);
   if (message === null) return awaitDetails;
   const filterResult = evaluateRuleFilter(rule, message);
   if (filterResult.kind === "error") return { kind: "undecided", message, error: filterResult.error };
-  if (filterResult.kind === "no") return sendNothing("notAsked");
-  const unsent = params.isRestated && params.commitResults.length === 0 ? decideByText(params, message) : null;
-  if (unsent !== null) return unsent;
+  if (filterResult.kind === "no") return sendNothing("filteredOut");
+  const textDecision = params.isRestated && params.commitResults.length === 0 ? decideByText(params, message) : null;
+  if (textDecision !== null) return textDecision;
   // A destination that has shown nothing of this rollout yet uses the shorter pauses of a status.
   const {
     pauseMs,
@@ -220,19 +220,19 @@ function decideMessage(
     : textUpdatePauses[received.shownText === "" ? "closely" : getDestinationTraits(rule.config.type).followsText];
   const pullRequestsMs = message.pullRequests.length * perPullRequestMs;
   const bundlesMs = Math.min((rollout.bundles - 1) * perBundleMs, limits.pendingUpdateMs);
-  const soonestMs = stream.lastSentMs + Math.max(pauseMs, bundlesMs, (now - rollout.startedMs) * ageRatio, pullRequestsMs);
-  if (params.isRestated && soonestMs > now) return sendNothing("tooSoon", soonestMs);
-  return { kind: "say", message };
+  const earliestMs = stream.lastSentMs + Math.max(pauseMs, bundlesMs, (now - rollout.startedMs) * ageRatio, pullRequestsMs);
+  if (params.isRestated && earliestMs > now) return sendNothing("tooSoon", earliestMs);
+  return { kind: "send", message };
 }
 
 /** The decision about a message that can only change the text at the receiver; null if it does. */
 function decideByText({ stream, received, rule, rollout }: MessageParams, message: Message): ReportDecision | null {
-  if (rollout.awaitsCause === true) return sendNothing("said");
+  if (rollout.awaitsCause === true) return sendNothing("upToDate");
   // After a try with an unknown outcome, the text at the receiver is unknown.
   if (stream.head.verify) return null;
   const text = computeShownText(rule.config.type, message);
   if (isOnlyReworded(received, text) && !hasUnreportedCause(received, rollout)) return { kind: "reworded", text };
-  return text === received.shownText ? sendNothing("said") : null;
+  return text === received.shownText ? sendNothing("upToDate") : null;
 }
 
 /**
@@ -250,7 +250,7 @@ const newCausePauses: Pauses = { pauseMs: 0, ageRatio: pendingUpdateRatio, perPu
 
 const textUpdatePauses = {
   closely: { pauseMs: limits.pendingUpdateMs, ageRatio: pendingUpdateRatio, perPullRequestMs: 0 },
-  loosely: { pauseMs: looseUpdateMs, ageRatio: looseUpdateRatio, perPullRequestMs: commentUpdateMs },
+  loosely: { pauseMs: slowUpdateMs, ageRatio: slowUpdateRatio, perPullRequestMs: commentUpdateMs },
   rarely: { pauseMs: 0, ageRatio: 0, perPullRequestMs: 0, perBundleMs: 50 },
   never: { pauseMs: Infinity, ageRatio: 0, perPullRequestMs: 0 },
 } as const;

@@ -25,7 +25,7 @@ export function executeDecision(state: DeliveryState, context: DecisionContext, 
 /** Queues the message. If there is nothing to send, queued messages are withdrawn, because they may be outdated. */
 function updateQueue(state: DeliveryState, { stream, rule, rollout, decision }: DecisionContext, now: number): DeliveryEffect[] {
   switch (decision.kind) {
-    case "say": {
+    case "send": {
       const { kind, superseded, overflowed } = addToQueue(stream, rule, decision.message);
       if (kind === "enqueued") markUnsavedWithoutUrgency(state, stream, now);
       setTextOutdated(

@@ -230,7 +230,7 @@ function buildClosingRule(
   account: HostAccount | null,
 ): Rule {
   if (!isHostKind(destinationType)) throw new Error(`"${destinationType}" marks no commits to close`);
-  const standards = {
+  const criteria = {
     timing: { settleMs: 0, errorGraceMs: 0, notReadyDeadlineMs: 0, maxHoldMs: 0 },
     modified: "failure",
   } as const;
@@ -240,12 +240,12 @@ function buildClosingRule(
     creationMs: 0,
     destination,
     target,
-    targets: buildSingleTargetSet(standards),
+    targets: buildSingleTargetSet(criteria),
     events: new Set(["GitRepoRemoved"]),
     when: null,
     unchanged: "report",
     order: "latest",
-    ...standards,
+    ...criteria,
     suspended: false,
     config: buildClosingConfig(destinationType, markName),
     account,

@@ -9,7 +9,7 @@ import { type ReportDecision, decideIfIgnored } from "./decide.ts";
 import { type DeliveryEffect, createUnsentNote } from "../../delivery/stream/effect.ts";
 import { type GraphWithDeadline, addGitDeadline } from "../git-deadline.ts";
 import { recordObservation } from "./record-observation.ts";
-import { requeueUnplaced } from "./requeue-unplaced.ts";
+import { requeueDisplaced } from "./requeue-displaced.ts";
 import { attachStream } from "./attach-stream.ts";
 import type { CommitGraph } from "../../state/commit-graph.ts";
 import { getDestinationTraits } from "../../destination/traits.ts";
@@ -57,20 +57,20 @@ export function reconcileStream(
   state: DeliveryState,
   { rule, rollout, memory, graph, isDeserted = false, subject = "", gate, eachCluster }: StreamInput,
   now: number,
-): ReportResult & { readonly followed: ReconciledStream } {
+): ReportResult & { readonly reconciled: ReconciledStream } {
   const { notification, destination } = rule;
   const { namespace: gitRepoNamespace, name: gitRepoName } = rollout.gitRepo;
   const identity = { notification, destination, gitRepoNamespace, gitRepoName, target: rollout.target, subject };
   resetIfReportedByOthers(state, { identity, rule, rollout }, now);
   const stream = openStream(state, identity);
-  const followed = { stream, rule, graph } as ReconciledStream;
+  const reconciled = { stream, rule, graph } as ReconciledStream;
   const attachment = attachStream(state, { stream, rule, rollout, isDeserted }, now);
   if (attachment.kind === "postponed")
     return {
       wakeAtMs: attachment.untilMs,
       isReportDue: false,
       effects: withdrawStaleMessages(state, { stream, rule }, now),
-      followed,
+      reconciled,
     };
   const timedGraph = addGitDeadline(graph, { stream, rule }, now);
   const requeued = requeue(state, { stream, rule, timedGraph }, now);
@@ -93,7 +93,7 @@ export function reconcileStream(
     wakeAtMs: getNextWakeMs(context, decision, now),
     isReportDue: stream.conditionError !== previousError,
     effects,
-    followed,
+    reconciled,
   };
 }
 
@@ -105,9 +105,9 @@ function requeue(
   { stream, rule, timedGraph }: Omit<ReportContext, "rollout"> & { readonly timedGraph: GraphWithDeadline },
   now: number,
 ): DeliveryEffect[] {
-  const unplaced = stream.toRequeue.length;
-  const overflowed = requeueUnplaced({ stream, rule }, timedGraph);
-  if (stream.toRequeue.length < unplaced) markUnsaved(state, stream, { isUrgent: false, now });
+  const countBefore = stream.toRequeue.length;
+  const overflowed = requeueDisplaced({ stream, rule }, timedGraph);
+  if (stream.toRequeue.length < countBefore) markUnsaved(state, stream, { isUrgent: false, now });
   return createUnsentNote("fellOff", stream.key, overflowed);
 }
 

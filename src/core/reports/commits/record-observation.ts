@@ -26,7 +26,7 @@ interface ObservationContext extends ContextWithMemory, Pick<MessageParams, "jou
 /** Records in the stream what this evaluation observed, whether or not a message is sent, and schedules its storage. */
 export function recordObservation(state: DeliveryState, context: ObservationContext, now: number): void {
   const { stream, rule, rollout, memory, journal, ledger, decision, timedGraph } = context;
-  const isFilteredOut = rollout.phase !== "deploying" && decision.kind === "nothing" && decision.reason === "notAsked";
+  const isFilteredOut = rollout.phase !== "deploying" && decision.kind === "nothing" && decision.reason === "filteredOut";
   const seen = isFilteredOut ? markOutcomeSkipped(journal) : journal;
   const quietMs = getQuietFlushMs(context, seen);
   recordRollout(state, { stream, rule, rollout, memory, decision, quietMs }, now);
@@ -58,7 +58,7 @@ function recordRollout(
 ): void {
   const saveWithin = (flushMs: number | null) =>
     markUnsaved(state, stream, { isUrgent: false, flushMs: flushMs ?? acknowledgementFlushMs, now });
-  const isFilteredSuccess = rollout.phase === "ready" && decision.kind === "nothing" && decision.reason === "notAsked";
+  const isFilteredSuccess = rollout.phase === "ready" && decision.kind === "nothing" && decision.reason === "filteredOut";
   if (isFilteredSuccess && recordFilteredSuccess({ stream, rule, rollout })) saveWithin(quietMs);
   const failing = pruneFailingBundles({ stream, rule, rollout });
   if (failing !== undefined) {
@@ -81,5 +81,5 @@ function recordRollout(
 
 /** True if the rollout is suspended, or is seen for the first time and may have settled long ago. */
 function isSuspendedOrBaseline(decision: ReportDecision): boolean {
-  return decision.kind === "nothing" && (decision.reason === "firstSight" || decision.reason === "suspended");
+  return decision.kind === "nothing" && (decision.reason === "firstObservation" || decision.reason === "suspended");
 }

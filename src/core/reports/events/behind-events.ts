@@ -28,7 +28,7 @@ interface TrackedGitRepo {
 interface Subscriber {
   readonly rule: Rule;
   readonly identity: StreamIdentity;
-  readonly isKnown: boolean;
+  readonly hasStream: boolean;
   readonly reported: ReceiverPosition | null;
 }
 
@@ -52,7 +52,7 @@ export function reportBehind(
     .filter((it) => it.target === "" && wantsBehindEvents(it))
     .map((it) => toSubscriber(state, it, gitRepo));
   const isExpected = subscribers.length > 0 && shouldFollowBranch(gitRepo);
-  const isOpen = subscribers.some((it) => it.isKnown);
+  const isOpen = subscribers.some((it) => it.hasStream);
   const neededMs = [...subscribers.map((it) => getOverdueMs(it.rule, subject)), ...(isOpen ? [memory.startedMs] : [])];
   const { head, wakeAtMs } =
     isExpected || isOpen ? watchBranchHead(state, { ...subject, neededMs }, now) : { head: null, wakeAtMs: Infinity };
@@ -75,8 +75,8 @@ export function reportBehind(
 function toSubscriber({ delivery }: CoreState, rule: Rule, gitRepo: GitRepoRecord): Subscriber {
   const identity = buildBehindIdentity(rule, gitRepo);
   const stream = delivery.streams.get(toStreamKey(identity));
-  if (stream?.gitRepoUid !== gitRepo.uid) return { rule, identity, isKnown: stream !== undefined, reported: null };
-  return { rule, identity, isKnown: true, reported: getLastReported(stream) };
+  if (stream?.gitRepoUid !== gitRepo.uid) return { rule, identity, hasStream: stream !== undefined, reported: null };
+  return { rule, identity, hasStream: true, reported: getLastReported(stream) };
 }
 
 /** The time from which a different head is reported; Infinity if no different head is known. */

@@ -78,9 +78,9 @@ function reportBundle(
   const cluster = { namespace: clusterNamespace, name: clusterName };
   const identity = buildBundleIdentity(rule, { gitRepo: partition.view.gitRepo, bundleName, cluster });
   const key = toStreamKey(identity);
-  const isKnown = state.delivery.streams.has(key);
-  if (!isKnown && !isReportable) return [];
-  if (!isKnown && reported.open.size >= limits.eventStreamsMax) return "full";
+  const hasStream = state.delivery.streams.has(key);
+  if (!hasStream && !isReportable) return [];
+  if (!hasStream && reported.open.size >= limits.eventStreamsMax) return "full";
   const current =
     bundle.state === "open" ? null : buildBundleMessage({ rule, partition, bundle, event: eventByState[bundle.state] }, now);
   const message =

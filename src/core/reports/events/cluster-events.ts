@@ -43,7 +43,7 @@ interface ClusterReportContext {
   /** The keys of the streams that have a cluster and a rule. */
   readonly open: Set<string>;
   /**
-   * By `getSeenKey`: the destinations that have watched clusters before this check, and the offline events that they have
+   * By `getWatchKey`: the destinations that have watched clusters before this check, and the offline events that they have
    * received.
    */
   readonly seen: () => ReadonlyMap<string, readonly StreamState[]>;
@@ -70,7 +70,7 @@ export function reportClusters(state: CoreState, { workspaces, departures }: Clu
   );
   const withStream = new Set(streams.map((it) => parseClusterSubject(it.identity).name));
   let grouped: ReturnType<ClusterReportContext["seen"]> | undefined;
-  const seen = () => (grouped ??= groupSeenStreams(streams));
+  const seen = () => (grouped ??= groupWatchStreams(streams));
   for (const [namespace, statuses] of workspaces) {
     const affected = statuses.filter((it) => it.state !== "heard" || withStream.has(it.cluster.name));
     for (const receivers of listActiveReceivers(state, namespace))
@@ -79,15 +79,15 @@ export function reportClusters(state: CoreState, { workspaces, departures }: Clu
   return [...effects, ...orphanClusterStreams(state, { open, workspaces }, now)];
 }
 
-function groupSeenStreams(streams: readonly StreamState[]): ReadonlyMap<string, readonly StreamState[]> {
+function groupWatchStreams(streams: readonly StreamState[]): ReadonlyMap<string, readonly StreamState[]> {
   const seen = streams.filter(
     (it) => parseClusterSubject(it.identity).name === "" || it.acknowledged?.event === "ClusterOffline",
   );
-  return Map.groupBy(seen, ({ identity }) => getSeenKey(identity, parseClusterSubject(identity).name));
+  return Map.groupBy(seen, ({ identity }) => getWatchKey(identity, parseClusterSubject(identity).name));
 }
 
 /** The same for all receivers of a destination. */
-function getSeenKey({ notification, destination, gitRepoNamespace }: StreamIdentity, clusterName = ""): string {
+function getWatchKey({ notification, destination, gitRepoNamespace }: StreamIdentity, clusterName = ""): string {
   return [notification.name, destination, gitRepoNamespace, clusterName].join("/");
 }
 
@@ -138,7 +138,7 @@ function reportToDestination(
   now: number,
 ): DeliveryEffect[] {
   const { receivers, statuses, affected, open, seen, getApps } = context;
-  const newReceivers = new Set(receivers.filter((receiver) => !markSeen(state, { ...context, receiver }, now)));
+  const newReceivers = new Set(receivers.filter((receiver) => !recordWatching(state, { ...context, receiver }, now)));
   const allowed = new Map<string, ReadonlySet<ClusterLiveness>>();
   const isAllowed = (status: ClusterLiveness, { targets: own, hasPresetEvents }: Rule) => {
     if (!allowed.has(own.key)) allowed.set(own.key, findAllowedOffline(state, { statuses, own }, now));
@@ -150,19 +150,19 @@ function reportToDestination(
   for (const status of affected) {
     const { cluster } = status;
     for (const { receiver, rule, identity } of listClusterStreams(state, { receivers, cluster }, now)) {
-      const known = state.delivery.streams.get(toStreamKey(identity));
+      const existing = state.delivery.streams.get(toStreamKey(identity));
       const isFirstCheck = newReceivers.has(receiver) && !isUndelivered(seen(), { identity, rule, cluster });
       const isOffline =
         (isOfflineForRule(rule, status) || (isFirstCheck && status.state === "unproven")) && !isAllowed(status, rule);
-      if (known === undefined && (!isOffline || count >= limits.eventStreamsMax)) continue;
+      if (existing === undefined && (!isOffline || count >= limits.eventStreamsMax)) continue;
       const apps =
-        isOffline && shouldReportOffline(known, rule)
+        isOffline && shouldReportOffline(existing, rule)
           ? selectAppsToName(state, { receiver, rule, apps: getApps(cluster) })
           : null;
-      if (known === undefined && apps === null) continue;
+      if (existing === undefined && apps === null) continue;
       open.add(toStreamKey(identity));
       count += 1;
-      const message = isBackOnline(status, known)
+      const message = isBackOnline(status, existing)
         ? composeClusterMessage(state, { rule, cluster, event: "ClusterOnline" }, now)
         : null;
       if (apps === null) effects.push(...reportOfflineEnd(state, { identity, rule, message }, now));
@@ -181,7 +181,7 @@ function isUndelivered(
   { identity, rule, cluster }: Omit<ReceiverStream, "receiver"> & { cluster: ClusterRecord },
 ): boolean {
   return (
-    seen.has(getSeenKey(identity)) && (seen.get(getSeenKey(identity, cluster.name)) ?? []).every((it) => needsToPage(it, rule))
+    seen.has(getWatchKey(identity)) && (seen.get(getWatchKey(identity, cluster.name)) ?? []).every((it) => needsToPage(it, rule))
   );
 }
 
@@ -215,7 +215,7 @@ function reportDeparture(state: CoreState, departure: ClusterDeparture, now: num
 }
 
 /** Records that the receiver watches this namespace's clusters, and returns whether it did before. */
-function markSeen(
+function recordWatching(
   state: CoreState,
   { receiver, statuses, open }: ClusterReportContext & Pick<ReceiverStream, "receiver">,
   now: number,
@@ -223,9 +223,9 @@ function markSeen(
   const [[rule], [{ cluster }]] = [receiver.rules as [Rule], statuses as [ClusterLiveness]];
   const identity = buildWatchIdentity(rule, cluster.namespace, receiver.override);
   open.add(toStreamKey(identity));
-  const isKnown = state.delivery.streams.has(toStreamKey(identity));
+  const wasWatching = state.delivery.streams.has(toStreamKey(identity));
   const stream = openStream(state.delivery, identity);
   applyStreamRule(state.delivery, { stream, rule }, now);
-  if (!isKnown) markUnsaved(state.delivery, stream, { isUrgent: false, now });
-  return isKnown;
+  if (!wasWatching) markUnsaved(state.delivery, stream, { isUrgent: false, now });
+  return wasWatching;
 }

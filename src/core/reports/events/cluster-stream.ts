@@ -50,16 +50,16 @@ export function isBackOnline({ state, heardMs }: ClusterLiveness, stream: Stream
 export function reportClusterOffline(state: CoreState, offline: OfflineCluster, now: number): DeliveryEffect[] {
   const { identity, status, apps, isFirstCheck } = offline;
   const { cluster, heardMs } = status;
-  const known = state.delivery.streams.get(toStreamKey(identity));
+  const existing = state.delivery.streams.get(toStreamKey(identity));
   const message = composeClusterMessage(state, { rule: offline.rule, cluster, event: "ClusterOffline", apps }, now);
   const rule = keepPagerOrder(applyAppFilters(offline.rule, message, apps));
-  if (known === undefined && (isFirstCheck || evaluateRuleFilter(rule, message).kind === "no")) {
+  if (existing === undefined && (isFirstCheck || evaluateRuleFilter(rule, message).kind === "no")) {
     // An offline event that the filter rejects is not recorded, so it is reported if a label or an edit lets it pass later.
     const wantsReturn = evaluateRuleFilter(rule, { ...message, event: "ClusterOnline" }).kind !== "no";
     if (isFirstCheck || wantsReturn) recordUnsentEvent(state.delivery, { identity, rule, message }, now);
     return [];
   }
-  if (known !== undefined && needsToPage(known, rule)) clearPositions(known);
+  if (existing !== undefined && needsToPage(existing, rule)) clearPositions(existing);
   const joinCriteria = { facts: [], sinceMs: heardMs, windowMs: getOutageWindowMs(cluster) };
   return reportEvent(state.delivery, { identity, rule, message, isNormal: false, joinCriteria }, now).effects;
 }
@@ -73,8 +73,8 @@ export function reportOfflineEnd(
   { identity, rule: configured, message }: ClusterStream & { readonly message: Message | null },
   now: number,
 ): DeliveryEffect[] {
-  const known = delivery.streams.get(toStreamKey(identity));
-  const wasSent = known !== undefined && isReportedOffline(known) && (known.sequence > 0 || known.queue.length > 0);
+  const existing = delivery.streams.get(toStreamKey(identity));
+  const wasSent = existing !== undefined && isReportedOffline(existing) && (existing.sequence > 0 || existing.queue.length > 0);
   // The cluster's labels may have changed since `when` accepted its offline event.
   const passes =
     wasSent && message !== null && (isPager(configured.config) || mayAcceptEvent(configured, { type: message.event }));

@@ -84,8 +84,8 @@ function findRemovalRule(state: CoreState, stream: StreamState): Rule | null {
       : findDeletedGitRepoRule(state, { ...stream, identity: { ...identity, target: "" }, rule: null });
   // A history gets the removal in the stream of each target (`reportFailureGone`).
   if (rule === null || isHistoryRule(rule) || !mayAcceptEvent(rule, { type: "GitRepoRemoved" })) return null;
-  const isSuspendedForGood = rule.suspended && !state.notifications.known.has(getNotificationKey(getRuleAuthor(rule)));
-  return isSuspendedForGood ? null : rule;
+  const isPermanentlySuspended = rule.suspended && !state.notifications.known.has(getNotificationKey(getRuleAuthor(rule)));
+  return isPermanentlySuspended ? null : rule;
 }
 
 /**

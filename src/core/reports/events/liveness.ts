@@ -85,12 +85,12 @@ export function findAllowedOffline(
 ): ReadonlySet<ClusterLiveness> {
   if (!statuses.some(hasMissedCheckins)) return new Set();
   const withAllowance = statuses.map((status) => ({
-    hearing: status,
+    status,
     allowance: findOfflineAllowance(state, { cluster: status.cluster, own }, now),
   }));
   const allowed = [...Map.groupBy(withAllowance, (it) => it.allowance?.key).values()].flatMap((group) => {
     const { maxOffline = 0 } = group[0]?.allowance ?? {};
-    const missing = group.map((it) => it.hearing).filter(hasMissedCheckins);
+    const missing = group.map((it) => it.status).filter(hasMissedCheckins);
     const offline = missing.filter((it) => it.state === "silent").sort((one, other) => one.heardMs - other.heardMs);
     const count = Math.min(getAllowedOffline(maxOffline, group.length), group.length - 1);
     const firstBeyond = offline[count];

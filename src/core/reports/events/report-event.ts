@@ -68,38 +68,38 @@ export function reportEvent(state: DeliveryState, update: SubjectUpdate, now: nu
   const joinCriteria = getEventJoinMode(update.rule) && update.joinCriteria;
   // Siblings rely on each other's messages, so none of them is withdrawn.
   const rule = joinCriteria === undefined ? update.rule : withOrderEvery(update.rule);
-  const known = state.streams.get(toStreamKey(identity));
-  if (known !== undefined) applyStreamRule(state, { stream: known, rule }, now);
-  if (update.message === null) return { isOpen: known !== undefined, effects: [] };
+  const existing = state.streams.get(toStreamKey(identity));
+  if (existing !== undefined) applyStreamRule(state, { stream: existing, rule }, now);
+  if (update.message === null) return { isOpen: existing !== undefined, effects: [] };
   const bare = setHostPages(rule, update.message);
-  if (known === undefined) return queueEvent(state, { identity, rule, message: bare, isNormal, joinCriteria }, now);
-  const endsFailure = isNormal && (known.sharedAlert !== undefined || predictReceived(known, rule).hasOpenFailure);
+  if (existing === undefined) return queueEvent(state, { identity, rule, message: bare, isNormal, joinCriteria }, now);
+  const endsFailure = isNormal && (existing.sharedAlert !== undefined || predictReceived(existing, rule).hasOpenFailure);
   const message: Message = { ...bare, ...(endsFailure && { endsFailure }) };
-  if (known.gitRepoUid !== message.gitRepo.uid) resetForNewGitRepo(known, message);
+  if (existing.gitRepoUid !== message.gitRepo.uid) resetForNewGitRepo(existing, message);
   // A problem is reported once, however many commits arrive meanwhile.
-  const isKnown =
-    joinCriteria === undefined ? isReported(known, { rule, message }) : getLastReported(known)?.event === message.event;
-  return isKnown
-    ? settleStream(state, { stream: known, rule, isNormal }, now)
+  const isAlreadyReported =
+    joinCriteria === undefined ? isReported(existing, { rule, message }) : getLastReported(existing)?.event === message.event;
+  return isAlreadyReported
+    ? settleStream(state, { stream: existing, rule, isNormal }, now)
     : queueEvent(state, { identity, rule, message, isNormal, joinCriteria }, now);
 }
 
 /** Queues a message that is not yet reported, if the rule accepts it. */
 function queueEvent(state: DeliveryState, update: SubjectUpdate & CertainUpdate, now: number): ReportResult {
   const { identity, rule, message, isNormal, joinCriteria } = update;
-  const known = state.streams.get(toStreamKey(identity));
-  const endsSharedAlert = isNormal && known?.sharedAlert !== undefined;
+  const existing = state.streams.get(toStreamKey(identity));
+  const endsSharedAlert = isNormal && existing?.sharedAlert !== undefined;
   // A changed filter must not leave an alert open.
   const result = evaluateRuleFilter(endsSharedAlert ? { ...rule, when: null } : rule, message);
   if (result.kind !== "yes") {
     const undecided = result.kind === "error" ? recordFilterError(state, { identity, rule, message, error: result.error }) : [];
-    if (known === undefined) return { isOpen: false, effects: undecided };
-    if (endsSharedAlert) setSharedAlert(known, undefined);
-    if (isNormal && endWithoutReport(known, rule, message.event)) markUnsaved(state, known, { isUrgent: false, now });
-    const { isOpen, effects } = settleStream(state, { stream: known, rule, isNormal }, now);
+    if (existing === undefined) return { isOpen: false, effects: undecided };
+    if (endsSharedAlert) setSharedAlert(existing, undefined);
+    if (isNormal && endWithoutReport(existing, rule, message.event)) markUnsaved(state, existing, { isUrgent: false, now });
+    const { isOpen, effects } = settleStream(state, { stream: existing, rule, isNormal }, now);
     return { isOpen, effects: [...undecided, ...effects] };
   }
-  const stream = known ?? openEventStream(state, { identity, rule, message }, now);
+  const stream = existing ?? openEventStream(state, { identity, rule, message }, now);
   const sharedUpdate = updateSharedEvent(state, { stream, rule, message }, { isNormal, joinCriteria });
   const { kind, superseded, overflowed } = addToQueue(stream, rule, { ...message, ...(sharedUpdate && { sharedUpdate }) });
   if (kind === "enqueued") markUnsaved(state, stream, { isUrgent: false, now });

@@ -41,7 +41,7 @@ export function reconcileRelatedStreams(
   if ((!shouldFollowPreviews(rule) && listRuleSources(rule).length === 0) || isRemovalRollout(rollout)) return own;
   const others = reconcileSubjectStreams(state, evaluated, now);
   return {
-    followed: own.followed,
+    reconciled: own.reconciled,
     wakeAtMs: Math.min(own.wakeAtMs, others.wakeAtMs),
     isReportDue: own.isReportDue || others.isReportDue,
     effects: [...own.effects, ...others.effects],

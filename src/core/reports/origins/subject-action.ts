@@ -32,6 +32,6 @@ export type SubjectAction = { readonly subject: string } & (
 
 /** The rollout for pull requests that need its outcome, even if Fleet had nothing to do for it. */
 export function treatAsChange(evaluated: Rollout): Rollout {
-  const { isChangeInherited: _isInherited, previous: _former, ...rollout } = evaluated;
+  const { isChangeInherited: _isInherited, previous: _previous, ...rollout } = evaluated;
   return { ...rollout, changed: rollout.changed || rollout.failure?.standingSinceMs === undefined };
 }

@@ -8,12 +8,12 @@ import type { StreamState } from "../../delivery/stream/stream.ts";
 import { listPossiblePositions, getMessagePosition } from "../../delivery/stream/receiver-position.ts";
 
 /**
- * Queues `StreamState.unplaced` behind the previous Lease holder's messages, oldest first, with updated relations and pull
+ * Queues `StreamState.toRequeue` behind the previous Lease holder's messages, oldest first, with updated relations and pull
  * requests. A message about an older commit is stale and dropped. If that is still Fleet's desired commit, it is decided again as
  * a rollback. Stops at the first message whose git history is not known yet. Returns the number of messages that overflowed the
  * queue.
  */
-export function requeueUnplaced({ stream, rule }: { stream: StreamState; rule: Rule }, graph: CommitGraph): number {
+export function requeueDisplaced({ stream, rule }: { stream: StreamState; rule: Rule }, graph: CommitGraph): number {
   const { reflog } = stream.journal;
   const order = addReflogOrder(graph.relation, reflog);
   let overflowed = 0;
