@@ -13,34 +13,19 @@ import {
   type CommitRange,
   recordUnknownCommit,
 } from "./query.ts";
-import type { GitQueryResult } from "./query-result.ts";
-import { evictOldest } from "./evict-oldest.ts";
+import type { GitQueryResponse } from "./query-result.ts";
 import { AncestryCache } from "./ancestry-cache.ts";
 import { PendingQueries } from "./pending-queries.ts";
 import { getRepositoryKey } from "./parse-repository.ts";
 import type { Landing, Landings } from "./landing.ts";
 import type { CommitNode, LandedText, PullRequest, RelationOrUnknown, Repository, UnknownResult } from "./relation.ts";
 import { LateLandings, scheduleRecheck } from "./late-landings.ts";
+import { type CommitSearch, type OpenPullRequests, QueryResultCache, getCommitCacheKey } from "./result-cache.ts";
 import { QueryDenials } from "./denials.ts";
 
 /** The minimum interval between two queries for the head of one branch. */
 export const branchHeadIntervalMs = 15_000;
 
-interface OpenPullRequests {
-  readonly pullRequests: readonly PullRequest[];
-  readonly requestedMs: number;
-}
-
-/** `problem` is "" if the commit was found, or if there is no conclusive result yet. */
-interface CommitSearch {
-  readonly isFound: boolean;
-  readonly problem: string;
-}
-
-/** Long enough for the slower GitRepos of the repository to read the same range from the cache. */
-const rangeTtlMs = 3_600_000;
-/** The maximum number of cached open pull requests for one branch. Each of them needs a stream. */
-const openPullRequestsMax = 10;
 /** A commit lookup may fail this many times in a row before the failure is shown as a problem. */
 const transientFailuresMax = 3;
 
@@ -50,19 +35,8 @@ const transientFailuresMax = 3;
  * their results. Each distinct pair of commits has one query, however many streams wait for it.
  */
 export class GitCache {
-  readonly #commits = new Map<string, AncestryCache>();
-  /** Oldest first. A ledger reads a range only once, so each is evicted after `rangeTtlMs`. */
-  readonly #ranges = new Map<string, Landings & { readonly requestedMs: number }>();
-  readonly #pullRequests = new Map<string, PullRequest | null>();
-  /** The text of each range's newest commit, and of the last commit of each landing. */
-  readonly #texts = new Map<string, LandedText>();
-  /** For the last commit of each landing: the key of a range that contains it. */
-  readonly #rangeKeys = new Map<string, string>();
-  readonly #heads = new Map<string, BranchHead>();
-  /** The cherry-pick originals that are not in the repository, by the newest commit of the range that references them. */
-  readonly #unknownOriginals = new Map<string, readonly UnknownOriginal[]>();
-  readonly #openPullRequests = new Map<string, OpenPullRequests>();
-  readonly #searches = new Map<string, CommitSearch>();
+  readonly #ancestries = new Map<string, AncestryCache>();
+  readonly #results = new QueryResultCache();
   readonly #pending = new PendingQueries();
   readonly #denials = new QueryDenials();
   readonly #lateLandings = new LateLandings();
@@ -98,7 +72,7 @@ export class GitCache {
   relation({ repository, base, head }: CommitPair, now: number): RelationOrUnknown {
     if (base === head) return "same";
     if (repository === null) return "unknownEver";
-    const cached = this.#commits.get(getRepositoryKey(repository))?.findRelation({ base, head });
+    const cached = this.#ancestries.get(getRepositoryKey(repository))?.findRelation({ base, head });
     return cached ?? this.#enqueueQuery({ kind: "relation", repository, base, head }, now);
   }
 
@@ -111,9 +85,9 @@ export class GitCache {
   landings({ repository, ...range }: CommitRange, now: number, { awaitsAccess = false } = {}): Landings | UnknownResult {
     if (repository === null) return "unknownEver";
     const query: GitQuery = { kind: "pullRequests", ...range, repository };
-    const cached = this.#ranges.get(getQueryKey(query));
+    const cached = this.#results.ranges.get(getQueryKey(query));
     if (cached !== undefined) return cached;
-    const isEmpty = range.base !== "" && this.#commits.get(getRepositoryKey(repository))?.findRelation(range) === "behind";
+    const isEmpty = range.base !== "" && this.#ancestries.get(getRepositoryKey(repository))?.findRelation(range) === "behind";
     return isEmpty ? { landings: [], root: range.head } : this.#enqueueQuery(query, now, awaitsAccess);
   }
 
@@ -142,34 +116,34 @@ export class GitCache {
   ): PullRequest | UnknownResult {
     if (repository === null) return "unknownEver";
     const query: GitQuery = { kind: "pullRequest", repository, number };
-    const cached = this.#pullRequests.get(getQueryKey(query));
+    const cached = this.#results.pullRequests.get(getQueryKey(query));
     return cached === undefined ? this.#enqueueQuery(query, now) : (cached ?? "unknownEver");
   }
 
   /** The commit's text, if it was fetched with the landings of a range; otherwise null. Queues no query. */
   commitText({ repository, commit }: { repository: Repository | null; commit: string }): LandedText | null {
-    return repository === null ? null : (this.#texts.get(`${getRepositoryKey(repository)} ${commit}`) ?? null);
+    return repository === null ? null : (this.#results.texts.get(getCommitCacheKey(repository, commit)) ?? null);
   }
 
   /** The landing that ends at the commit, if a cached range contains it. Queues no query. */
   findLandingAt({ repository, commit }: { repository: Repository | null; commit: string }): Landing | undefined {
-    const range = repository && this.#rangeKeys.get(`${getRepositoryKey(repository)} ${commit}`);
-    return this.#ranges.get(range ?? "")?.landings.find((it) => it.commit === commit);
+    const rangeKey = repository && this.#results.rangeKeys.get(getCommitCacheKey(repository, commit));
+    return this.#results.ranges.get(rangeKey ?? "")?.landings.find((it) => it.commit === commit);
   }
 
   /** The cherry-picks with an unknown original, in a range that ends at this commit. Queues no query. */
   unknownOriginals({ repository, commit }: { repository: Repository | null; commit: string }): readonly UnknownOriginal[] {
-    return (repository && this.#unknownOriginals.get(`${getRepositoryKey(repository)} ${commit}`)) ?? [];
+    return (repository && this.#results.unknownOriginals.get(getCommitCacheKey(repository, commit))) ?? [];
   }
 
   /** A branch's open pull requests from the host's last response, however old it is. Queues no query. */
   openPullRequests(query: Extract<GitQuery, { kind: "openPullRequests" }>): OpenPullRequests | undefined {
-    return this.#openPullRequests.get(getQueryKey(query));
+    return this.#results.openPullRequests.get(getQueryKey(query));
   }
 
   /** Returns whether the repository has the commit, and keeps querying until it does. */
   findCommit(lookup: { repository: Repository; commit: string }, now: number): CommitSearch {
-    const search = this.#searches.get(getQueryKey({ kind: "commit", ...lookup })) ?? { isFound: false, problem: "" };
+    const search = this.#results.searches.get(getQueryKey({ kind: "commit", ...lookup })) ?? { isFound: false, problem: "" };
     if (!search.isFound) this.request({ kind: "commit", ...lookup }, now);
     return search;
   }
@@ -187,7 +161,7 @@ export class GitCache {
       branch: branch.branch,
       ...(branch.isRoutine && { isRoutine: true }),
     };
-    const cached = this.#heads.get(getQueryKey(query));
+    const cached = this.#results.heads.get(getQueryKey(query));
     if (cached !== undefined && cached.requestedMs >= notBeforeMs) return cached;
     const pending = this.#pending.request(query, now);
     if (cached !== undefined) pending.notBeforeMs = Math.max(pending.notBeforeMs, cached.requestedMs + branchHeadIntervalMs);
@@ -218,88 +192,62 @@ export class GitCache {
     return this.#pending.nextDueMs();
   }
 
-  /** Handles the result of a query that was sent at `requestedMs`. Returns true if the waiting readers must read again. */
-  answer({ query, answer, requestedMs }: { query: GitQuery; answer: GitQueryResult; requestedMs: number }, now: number): boolean {
+  /** Handles the result of a query. Returns true if the waiting readers must read again. */
+  answer(response: GitQueryResponse, now: number): boolean {
+    const { query, answer: result } = response;
     const pending = this.#pending.settle(query);
-    this.#evictOld(now);
+    this.#results.evictOld(now);
     if (query.kind === "relation") this.#bumpRevision();
-    if (answer.kind === "relation" || answer.kind === "pullRequests") this.addCommits(query.repository, answer.commits);
+    if (result.kind === "relation" || result.kind === "pullRequests") this.addCommits(query.repository, result.commits);
     if (pending === undefined) return true;
-    if (answer.kind === "commitNotKnown") recordUnknownCommit(pending, now);
-    else if (answer.kind === "noRepository") this.#denials.recordDenial(pending, answer, now);
-    else if (answer.kind === "unavailable") scheduleQueryRetry(pending, now, answer.retryAtMs);
-    else return this.#handleSuccess(pending, { answer, requestedMs }, now);
+    if (result.kind === "commitNotKnown") recordUnknownCommit(pending, now);
+    else if (result.kind === "noRepository") this.#denials.recordDenial(pending, result, now);
+    else if (result.kind === "unavailable") scheduleQueryRetry(pending, now, result.retryAtMs);
+    else return this.#handleSuccess(pending, response, now);
+
+    // The query has failed, and is retried later.
     if (isRoutineQuery(query)) pending.notBeforeMs = Math.max(pending.notBeforeMs, now + limits.routineQueryMs);
     this.#pending.pause(pending);
-    if (query.kind !== "commit" || (answer.kind === "unavailable" && pending.failures <= transientFailuresMax))
-      return wakeReadersIfDue(pending, now);
-    this.#searches.set(getQueryKey(query), {
-      isFound: false,
-      problem: answer.kind === "commitNotKnown" ? "there is no such commit" : answer.reason,
-    });
+    const isTransient = result.kind === "unavailable" && pending.failures <= transientFailuresMax;
+    if (query.kind !== "commit" || isTransient) return wakeReadersIfDue(pending, now);
+    const problem = result.kind === "commitNotKnown" ? "there is no such commit" : result.reason;
+    this.#results.searches.set(getQueryKey(query), { isFound: false, problem });
     pending.lastWokenMs = now;
     return true;
   }
 
-  #handleSuccess(
-    pending: PendingQuery,
-    { answer, requestedMs }: { answer: GitQueryResult; requestedMs: number },
-    now: number,
-  ): boolean {
+  #handleSuccess(pending: PendingQuery, { answer: result, requestedMs }: GitQueryResponse, now: number): boolean {
     const { query } = pending;
-    const wasCached = this.#ranges.has(getQueryKey(query));
-    this.#cacheResult(query, answer, requestedMs);
-    const isFirst = this.#denials.recordSuccess(query);
-    // The host responds again, so the repository's other failed queries are retried immediately.
-    const isSameRepository = (it: GitQuery) =>
-      !isRoutineQuery(it) && getRepositoryKey(it.repository) === getRepositoryKey(query.repository);
-    if (isFirst || hasQueryFailed(pending))
-      this.#pending.retryFailed(now, (it) => (it.isGivenUp ? isFirst : hasQueryFailed(pending)) && isSameRepository(it.query));
-    const hasLateLanding =
-      query.kind === "pullRequests" &&
-      answer.kind === "pullRequests" &&
-      this.#lateLandings.recordLandings(query, answer.landings);
-    if (scheduleRecheck(pending, answer, now)) this.#pending.pause(pending);
+    const wasCached = this.#results.ranges.has(getQueryKey(query));
+    this.#results.add({ query, answer: result, requestedMs });
+    if (query.kind === "relation" && result.kind === "relation")
+      this.#getAncestry(query.repository).addRelation(query, result.relation);
+    this.#retryOtherQueries(pending, { isFirstSuccess: this.#denials.recordSuccess(query) }, now);
+    const isRange = query.kind === "pullRequests" && result.kind === "pullRequests";
+    const hasLateLanding = isRange && this.#lateLandings.recordLandings(query, result.landings);
+    if (scheduleRecheck(pending, result, now)) this.#pending.pause(pending);
     else this.#pending.close(pending);
     return hasLateLanding || !wasCached;
   }
 
-  #cacheResult(query: GitQuery, answer: GitQueryResult, requestedMs: number): void {
-    const key = getQueryKey(query);
-    if (answer.kind === "pullRequest") this.#pullRequests.set(key, answer.pullRequest);
-    if (answer.kind === "head") this.#heads.set(key, { sha: answer.sha, requestedMs });
-    if (answer.kind === "commit") this.#searches.set(key, { isFound: true, problem: "" });
-    if (answer.kind === "openPullRequests")
-      this.#openPullRequests.set(key, { pullRequests: answer.pullRequests.slice(0, openPullRequestsMax), requestedMs });
-    if (answer.kind === "relation" && query.kind === "relation")
-      this.#getAncestry(query.repository).addRelation(query, answer.relation);
-    if (answer.kind !== "pullRequests" || query.kind !== "pullRequests") return;
-    const toCommitKey = (commit: string) => `${getRepositoryKey(query.repository)} ${commit}`;
-    if (answer.headText) this.#texts.set(toCommitKey(query.head), answer.headText);
-    for (const [commit, text] of answer.texts ?? []) this.#texts.set(toCommitKey(commit), text);
-    for (const { commit } of answer.landings) this.#rangeKeys.set(toCommitKey(commit), key);
-    if (answer.unknownOriginals?.length) this.#unknownOriginals.set(toCommitKey(query.head), answer.unknownOriginals);
-    const range = { landings: answer.landings, root: answer.root, requestedMs };
-    // A promotion belongs to one branch, so each branch has its own result. A pinned GitRepo has no branch, and uses any result.
-    const anyBranch = getQueryKey({ ...query, branch: "" });
-    if (!this.#ranges.has(anyBranch)) this.#ranges.set(anyBranch, range);
-    this.#ranges.set(key, range);
+  /**
+   * Retries the repository's failed queries immediately, if a success shows that the host has recovered. The queries that were
+   * given up are retried only after the repository's first success.
+   */
+  #retryOtherQueries(succeeded: PendingQuery, { isFirstSuccess }: { isFirstSuccess: boolean }, now: number): void {
+    const hasRecovered = hasQueryFailed(succeeded);
+    if (!isFirstSuccess && !hasRecovered) return;
+    const repositoryKey = getRepositoryKey(succeeded.query.repository);
+    this.#pending.retryFailed(now, ({ query, isGivenUp }) => {
+      if (isRoutineQuery(query) || getRepositoryKey(query.repository) !== repositoryKey) return false;
+      return isGivenUp ? isFirstSuccess : hasRecovered;
+    });
   }
 
   #enqueueQuery(query: GitQuery, now: number, awaitsAccess = false): UnknownResult {
     if (!this.#canQuery(query.repository.host)) return "unknownEver";
     const { isGivenUp, isAccessMissing } = this.#pending.request(query, now);
     return isGivenUp && !(awaitsAccess && isAccessMissing === true) ? "unknownEver" : "unknownYet";
-  }
-
-  #evictOld(now: number): void {
-    const pullRequestCaches = [this.#ranges, this.#rangeKeys, this.#pullRequests, this.#openPullRequests, this.#unknownOriginals];
-    for (const cached of [...pullRequestCaches, this.#texts, this.#heads, this.#searches])
-      evictOldest(cached, limits.gitQueriesMax - 1);
-    for (const [key, { requestedMs }] of this.#ranges) {
-      if (now - requestedMs < rangeTtlMs) return;
-      this.#ranges.delete(key);
-    }
   }
 
   #bumpRevision(): void {
@@ -309,8 +257,8 @@ export class GitCache {
 
   #getAncestry(repository: Repository): AncestryCache {
     const key = getRepositoryKey(repository);
-    const cached = this.#commits.get(key) ?? new AncestryCache();
-    this.#commits.set(key, cached);
+    const cached = this.#ancestries.get(key) ?? new AncestryCache();
+    this.#ancestries.set(key, cached);
     return cached;
   }
 }

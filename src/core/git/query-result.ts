@@ -1,3 +1,4 @@
+import type { GitQuery } from "./query.ts";
 import type { UnknownOriginal } from "./cherry-pick-trailers.ts";
 import type { Landings } from "./landing.ts";
 import type { CommitNode, CommitText, LandedText, PullRequest } from "./relation.ts";
@@ -34,3 +35,10 @@ export type GitQueryResult =
       readonly isFinal?: true;
     }
   | { readonly kind: "unavailable"; readonly retryAtMs: number; readonly reason: string };
+
+/** A query, its result, and the time at which it was sent. */
+export interface GitQueryResponse {
+  readonly query: GitQuery;
+  readonly answer: GitQueryResult;
+  readonly requestedMs: number;
+}

@@ -1,5 +1,6 @@
 import { GitCache } from "./git-cache.ts";
 import type { GitQuery } from "./query.ts";
+import type { GitQueryResponse } from "./query-result.ts";
 
 /**
  * Isolates the cached git history of tenants. Any server can claim to have a repository, so a tenant that specifies an account
@@ -50,7 +51,7 @@ export class TenantGitCaches {
   }
 
   /** Passes a result to the cache that issued the query, if it still exists. Returns true if its readers must read again. */
-  handleResult(response: Parameters<GitCache["answer"]>[0], now: number): boolean {
+  handleResult(response: GitQueryResponse, now: number): boolean {
     const { tenant } = response.query;
     return (tenant === undefined ? this.#shared : this.#byTenant.get(tenant))?.answer(response, now) ?? false;
   }

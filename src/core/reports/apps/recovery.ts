@@ -1,6 +1,6 @@
 import type { Entry } from "../../pull-requests/entry.ts";
 import { isEntryOpen, formatEntryName } from "../../pull-requests/ledger.ts";
-import { getNumberPrefix } from "../changes/pull-request-updates.ts";
+import { getNumberPrefix } from "../changes/pull-request-rules.ts";
 import type { AppChange, AppReportContext } from "./app-report-context.ts";
 import { type ComparedApp, compareContentWith, hashVersions } from "./compared-app.ts";
 

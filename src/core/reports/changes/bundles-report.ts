@@ -19,7 +19,7 @@ import { mayBeOnTarget } from "../../verdict/bundles/target-bundles.ts";
 import type { RolloutChanges } from "../../verdict/bundles/bundle-changes.ts";
 import { getRolloutChanges } from "./since-last-run.ts";
 import type { MessageParams } from "../context.ts";
-import { getNumberPrefix } from "./pull-request-updates.ts";
+import { getNumberPrefix } from "./pull-request-rules.ts";
 import { createSameCommitTest, hasOnlyChildChangesIn } from "../../verdict/bundles/parent-bundle.ts";
 
 type Sources = Pick<MessageParams, "rollout" | "ledger" | "journal">;

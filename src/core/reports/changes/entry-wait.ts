@@ -14,7 +14,7 @@ import type { Rollout } from "../../verdict/rollout.ts";
 import type { MessageParams, ReportContext } from "../context.ts";
 import { getWaitingTimes } from "../waiting.ts";
 import { shortenCause, getEntryVerdict } from "./entry-cause.ts";
-import { usesBundleOutcomes, mayShowProgress } from "./pull-request-updates.ts";
+import { usesBundleOutcomes, mayShowProgress } from "./pull-request-rules.ts";
 
 // A rollout's waiting text restarts with each commit, and ends when any bundle fails. So each entry records what its own bundles
 // wait for. That is reported to the entry's author after two minutes, and again only if the cause changes.

@@ -29,7 +29,7 @@ import type { CommitGraph } from "../../state/commit-graph.ts";
 import type { ReportContext } from "../context.ts";
 import { findUnappliedCommits } from "./unapplied.ts";
 import { hasAppScope } from "../../notification/rule.ts";
-import { usesBundleOutcomes, getNumberPrefix } from "./pull-request-updates.ts";
+import { usesBundleOutcomes, getNumberPrefix } from "./pull-request-rules.ts";
 import { computeChangesByPart } from "./cluster-view.ts";
 import { areChangedClustersHealthy, getEntryHealthySinceMs } from "../../pull-requests/changed-clusters.ts";
 import type { Entry } from "../../pull-requests/entry.ts";

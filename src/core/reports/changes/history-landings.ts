@@ -15,7 +15,8 @@ import {
 } from "../../pull-requests/ledger.ts";
 import type { CommitGraph } from "../../state/commit-graph.ts";
 import type { MessageParams } from "../context.ts";
-import { resolvePullRequests, selectUpdatedEntries, stripPullRequestState } from "./pull-request-updates.ts";
+import { resolvePullRequests, stripPullRequestState } from "./pull-request-updates.ts";
+import { selectUpdatedEntries } from "./select-entries.ts";
 import type { BundlesReport } from "../../message/history/bundles-report.ts";
 
 /**

@@ -1,39 +1,26 @@
 import { isOnHost } from "../../destination/kinds.ts";
 import { getDestinationTraits } from "../../destination/traits.ts";
 import type { LandingsDelta } from "../../git/landing.ts";
-import { type Rule, hasAppScope } from "../../notification/rule.ts";
+import { hasAppScope } from "../../notification/rule.ts";
 import { trimLedger } from "../../pull-requests/trim-ledger.ts";
-import { type FileLocation, mayAffectGitRepo, createFileLocator } from "../../pull-requests/folders.ts";
-import type { Entry } from "../../pull-requests/entry.ts";
-import { maySharePastSuccess } from "../../pull-requests/evidence.ts";
+import { createFileLocator } from "../../pull-requests/folders.ts";
 import type { Ledger } from "../../pull-requests/ledger.ts";
 import { advanceLedger } from "../../pull-requests/advance-ledger.ts";
-import { type ObservedChange, assignImpacts, assignImpactsByFiles } from "../../pull-requests/impacts.ts";
-import { markUnreportedFailure } from "../../pull-requests/unhealthy-bundles.ts";
 import { accumulateTagEdits } from "../../pull-requests/value-tags.ts";
-import {
-  applySuccess,
-  withAllClustersReady,
-  createTargetSnapshot,
-  applyRevertsAndReturns,
-  suppressEntryUpdates,
-} from "../../pull-requests/transitions.ts";
-import type { Rollout } from "../../verdict/rollout.ts";
+import { createTargetSnapshot, suppressEntryUpdates } from "../../pull-requests/transitions.ts";
 import { type Journal, type SeenCommit, hasCommitRun, isDeliveredOrSkipped } from "../../delivery/stream/journal.ts";
 import { predictReceived } from "../../delivery/stream/received.ts";
 import type { CommitGraph } from "../../state/commit-graph.ts";
-import { findUnappliedCommits } from "./unapplied.ts";
 import { updateCrashWarnings } from "./crash-loops.ts";
+import { areChangesKnown, evaluateSeenCommit } from "./evaluate-seen-commit.ts";
 import { recordEntryApps } from "./entry-apps.ts";
-import { type LedgerContext, evaluateEntries, getStageNames } from "./evaluate-entries.ts";
-
+import type { LedgerContext } from "./evaluate-entries.ts";
 import { recordEntryCauses } from "./entry-cause.ts";
 import { isJobSlow, recordEntryWaits } from "./entry-wait.ts";
-import { canListPullRequests, getNumberPrefix, usesBundleOutcomes } from "./pull-request-updates.ts";
+import { canListPullRequests, getNumberPrefix, usesBundleOutcomes } from "./pull-request-rules.ts";
 import { limits } from "../../limits.ts";
 import { linkLatePullRequest } from "../../pull-requests/late-pull-requests.ts";
-import { updateEntryOutages } from "../../pull-requests/outages.ts";
-import { clearInitialUnrelated, clearUnrelatedWhileBlocked } from "./unrelated-landings.ts";
+import { clearInitialUnrelated } from "./unrelated-landings.ts";
 
 export interface LedgerSyncResult {
   readonly ledger: Ledger;
@@ -44,39 +31,53 @@ export interface LedgerSyncResult {
 /** Advances the stream's ledger through the journal's commits that it has not processed, up to the rollout. */
 export function syncLedger(context: LedgerContext): LedgerSyncResult {
   const { stream, rule, journal, graph } = context;
-  let { ledger } = stream;
-  if (!canListPullRequests(rule) || graph.preview !== undefined) {
-    // If the rule later enables pull requests, they are counted from the commit that runs then.
-    const { runs } = journal;
-    return {
-      ledger:
-        ledger.commit === runs ? ledger : { ...ledger, commit: runs, runs, entries: [], tags: undefined, bundles: undefined },
-      isBehind: false,
-    };
-  }
-  ledger = linkLateLandings(ledger, context);
-  for (const seenCommit of listUnprocessedCommits(ledger, journal)) {
-    const arrived = seenCommit.commit === ledger.commit ? ledger : moveLedgerTo(seenCommit, ledger, context);
-    if (arrived === "later") continue;
-    const evaluated = arrived && evaluateCommit(seenCommit, arrived, context);
-    if (evaluated === null) return { ledger: arrived ?? ledger, isBehind: true };
-    ledger = evaluated.isResumed === true ? suppressLegacyUpdates(seenCommit, evaluated, context) : evaluated;
-  }
-  const { keepsRow } = getDestinationTraits(rule.config.type);
-  const namesApps = (keepsRow || hasAppScope(rule)) && ledger.commit === context.rollout.key.commit;
-  if (!namesApps) return { ledger: recordEntryWaits(ledger, context), isBehind: false };
-  if (keepsRow) ledger = updateCrashWarnings(ledger, context.rollout, context.now);
-  ledger = recordEntryWaits(recordEntryCauses(ledger, context.rollout), context);
-  return { ledger: recordEntryApps(stream.ledger, { ...context, ledger }, hasAppScope(rule)), isBehind: false };
+  const needsEntries = canListPullRequests(rule) && graph.preview === undefined;
+  if (!needsEntries) return { ledger: resetToRunningCommit(stream.ledger, journal), isBehind: false };
+
+  const linked = linkLateLandings(stream.ledger, context);
+  const { ledger, isBehind } = processCommits(linked, context);
+  if (isBehind) return { ledger, isBehind };
+  return { ledger: recordEntryDetails(ledger, context), isBehind: false };
+}
+
+/** If the rule later enables pull requests, they are counted from the commit that runs then. */
+function resetToRunningCommit(ledger: Ledger, { runs }: Journal): Ledger {
+  return ledger.commit === runs ? ledger : { ...ledger, commit: runs, runs, entries: [], tags: undefined, bundles: undefined };
 }
 
 /** Converts pushes into the pull requests that the host linked late. After a restart, only the newest push is queried. */
 function linkLateLandings(ledger: Ledger, { graph, now }: LedgerContext): Ledger {
-  return ledger.entries.reduce((named, { number, commit, state }) => {
+  return ledger.entries.reduce((linked, { number, commit, state }) => {
     const isRecent = commit === ledger.commit && (state.status === "open" || now - state.ms < limits.commitUnknownForNowMs);
     const landing = number === 0 && graph.lateLanding?.(commit, { isRecent });
-    return landing ? linkLatePullRequest(named, landing, createFileLocator(graph.layout)) : named;
+    return landing ? linkLatePullRequest(linked, landing, createFileLocator(graph.layout)) : linked;
   }, ledger);
+}
+
+/** Moves the ledger to each unprocessed commit in turn, and evaluates its entries there. Stops at a pending git query. */
+function processCommits(start: Ledger, context: LedgerContext): LedgerSyncResult {
+  let ledger = start;
+  for (const seenCommit of listUnprocessedCommits(start, context.journal)) {
+    const moved = seenCommit.commit === ledger.commit ? ledger : moveLedgerTo(seenCommit, ledger, context);
+    if (moved === "later") continue;
+    if (moved === null) return { ledger, isBehind: true };
+    const evaluated = evaluateSeenCommit(seenCommit, moved, context);
+    if (evaluated === null) return { ledger: moved, isBehind: true };
+    ledger = evaluated.isResumed === true ? suppressLegacyUpdates(seenCommit, evaluated, context) : evaluated;
+  }
+  return { ledger, isBehind: false };
+}
+
+/** Records what each entry waits for. Comments and per-app statuses also show its cause and its apps. */
+function recordEntryDetails(ledger: Ledger, context: LedgerContext): Ledger {
+  const { stream, rule, rollout, now } = context;
+  const { keepsRow } = getDestinationTraits(rule.config.type);
+  const namesApps = (keepsRow || hasAppScope(rule)) && ledger.commit === rollout.key.commit;
+  if (!namesApps) return recordEntryWaits(ledger, context);
+  const withWarnings = keepsRow ? updateCrashWarnings(ledger, rollout, now) : ledger;
+  const withCauses = recordEntryCauses(withWarnings, rollout);
+  const withWaits = recordEntryWaits(withCauses, context);
+  return recordEntryApps(stream.ledger, { ...context, ledger: withWaits }, hasAppScope(rule));
 }
 
 /** Starts at the ledger's own commit, or at an earlier one that has since been proven to run everywhere. */
@@ -95,19 +96,19 @@ function moveLedgerTo(seenCommit: SeenCommit, ledger: Ledger, context: LedgerCon
   const isDeploying = isCurrent && rollout.phase === "deploying";
   const countsWithNextCommit = !isCurrent && seenCommit.change === undefined && !hasCommitRun(seenCommit) && ledger.commit !== "";
   if (countsWithNextCommit || (isDeploying && isSkippedForNow(seenCommit, ledger, context))) return "later";
-  const move = findLandingsDelta(ledger.commit, seenCommit.commit, graph);
-  if (move === "unknownYet") return null;
+  const found = findLandingsDelta(ledger.commit, seenCommit.commit, graph);
+  if (found === "unknownYet") return null;
   // A destination on the git host may still be granted access, and then gets all the landings that it missed. So the ledger gives
   // them up only once the success was reported without them.
   const mayGiveUp = isOnHost(rule.config) ? hasCommitRun(seenCommit) && isDeliveredOrSkipped(seenCommit) : !isDeploying;
-  if (move === "unknownEver" && !mayGiveUp) return "later";
+  if (found === "unknownEver" && !mayGiveUp) return "later";
   const moveContext = { locate: createFileLocator(graph.layout), numberPrefix: getNumberPrefix(rule) };
-  const delta = move === "unknownEver" ? { gained: [], lost: [], isExact: false } : move;
+  const delta = found === "unknownEver" ? { gained: [], lost: [], isExact: false } : found;
   const tags = accumulateTagEdits(ledger.tags, delta, moveContext.locate);
   const to = createTargetSnapshot(rollout.clusters, { commit: seenCommit.commit, ms: now });
   const arrived = advanceLedger({ ...ledger, ...(tags && { tags }) }, { ...delta, to }, moveContext);
   const next = ledger.commit === "" ? clearInitialUnrelated(arrived, to, context) : arrived;
-  const hasGap = move === "unknownEver" || ledger.commit === "";
+  const hasGap = found === "unknownEver" || ledger.commit === "";
   const trimOptions = {
     now,
     reportedVersion: stream.reportedVersion,
@@ -130,6 +131,7 @@ function isSkippedForNow(seenCommit: SeenCommit, ledger: Ledger, context: Ledger
   return rule.unchanged === "skip" && seenCommit.change !== "some" && !mayHaveUpdates && !isJobSlow(context);
 }
 
+/** The landings that are gained and lost on the way from `base` to `head`. */
 function findLandingsDelta(base: string, head: string, graph: CommitGraph): LandingsDelta | "unknownYet" | "unknownEver" {
   const gained = graph.landings(base, head);
   if (typeof gained === "string") return gained;
@@ -137,56 +139,13 @@ function findLandingsDelta(base: string, head: string, graph: CommitGraph): Land
   const lost = graph.landings(head, base);
   if (lost === "unknownYet") return lost;
   if (lost === "unknownEver") return { gained: gained.landings, lost: [], isExact: false };
-  const move = { gained: gained.landings, lost: lost.landings, isExact: lost.root === gained.root };
+  const delta = { gained: gained.landings, lost: lost.landings, isExact: lost.root === gained.root };
   const isShorter = gained.root !== head || lost.root !== base;
-  if (move.isExact || !isShorter || gained.root === "" || lost.root === "") return move;
+  if (delta.isExact || !isShorter || gained.root === "" || lost.root === "") return delta;
   // The lists begin at different commits if Fleet was pinned into a merged branch. The delta between those two closes the gap.
   const between = findLandingsDelta(lost.root, gained.root, graph);
   if (between === "unknownYet") return between;
-  return between === "unknownEver" ? move : { ...move, between, isExact: between.isExact };
-}
-
-/** Updates the entries' states from what Fleet did with this commit. null: a git query is pending. */
-function evaluateCommit(seenCommit: SeenCommit, arrived: Ledger, context: LedgerContext): Ledger | null {
-  const { rule, rollout, journal, now } = context;
-  const { commit } = seenCommit;
-  const isCurrent = seenCommit === journal.commits.at(-1);
-  const snapshot = createTargetSnapshot(rollout.clusters, { commit, ms: now });
-  const isShown = isCurrent && hasAppScope(rule) && areChangesKnown(rollout);
-  const isFinal = !isCurrent || rollout.phase !== "deploying" || isShown;
-  const change = seenCommit.change ?? (isShown ? "none" : undefined);
-  const unapplied = [findUnappliedCommits(journal, rollout)].find((it) => it?.has(commit));
-  // While Fleet has not applied this commit, the changes that it has applied belong to the earlier commits alone.
-  const mixedWith = unapplied === undefined ? listMixedCommits(seenCommit, journal) : [];
-  const prepared = assignImpactsByFiles(
-    applyRevertsAndReturns(clearUnrelatedWhileBlocked(arrived, snapshot, context), snapshot),
-    isCurrent && change !== "some" ? getImpactLocations(context) : [],
-  );
-  const ledger = applyObservedChange(prepared, { commit, change, rule, isFinal, mixedWith });
-  if (isCurrent) return evaluateEntries(applyOutages(ledger, context), context);
-  const hadProblem = seenCommit.outcome === "failed" || seenCommit.hadProblem === true;
-  if (seenCommit.outcome !== "ran")
-    return hadProblem && seenCommit.change === "some" ? markUnreportedFailure(ledger, unapplied) : ledger;
-  const target = { rollout, stages: getStageNames(context) };
-  const hasSettled = (it: Entry) => !usesBundleOutcomes(rule) || maySharePastSuccess(it, ledger, target);
-  const unreported = { ...withAllClustersReady(snapshot), getRollbackFrom: () => undefined, hasSettled };
-  const ran = ledger.runs === commit ? ledger : { ...applySuccess(ledger, unreported, getNumberPrefix(rule)), runs: commit };
-  // Until a commit is replaced, `when` may still accept its success.
-  return seenCommit.isSkipped === true && seenCommit.shows !== "ended"
-    ? suppressEntryUpdates(ran, { commit, isFilteredOut: true })
-    : ran;
-}
-
-function applyOutages(ledger: Ledger, { rollout: { gitRepo, targetBundles }, graph: { outages } }: LedgerContext): Ledger {
-  return targetBundles && outages
-    ? updateEntryOutages(ledger, { gitRepoUid: gitRepo.uid, byName: targetBundles.byName, outages })
-    : ledger;
-}
-
-/** If Fleet cannot show what its commit changes, files in these locations count as a change. A slow Job may still show it. */
-function getImpactLocations(context: LedgerContext): readonly FileLocation[] {
-  if (context.rollout.failure?.kind === "job") return ["inside", "unclear"];
-  return isJobSlow(context) ? ["inside"] : [];
+  return between === "unknownEver" ? delta : { ...delta, between, isExact: between.isExact };
 }
 
 /** After an upgrade from a version without a ledger, prevents a second report of the states that the old version reported. */
@@ -200,46 +159,4 @@ function suppressLegacyUpdates(
   if (rollout.phase === "deploying") return ledger;
   const hasFailed = predictReceived(stream, rule).hasOpenFailure;
   return { ...(hasFailed === (rollout.phase === "failed") ? suppressed : ledger), isResumed: undefined };
-}
-
-/** True once Fleet's ids show all that its commit changes, whether or not the rollout succeeds. */
-function areChangesKnown({ targetBundles }: Rollout): boolean {
-  return (
-    targetBundles?.isSettled === true && [...targetBundles.byName.values()].every((it) => it.isKnown || it.phase === "failed")
-  );
-}
-
-/** See `ObservedChange.mixedWith`. */
-function listMixedCommits(seenCommit: SeenCommit, { commits }: Journal): readonly string[] {
-  const upTo = commits.slice(0, commits.indexOf(seenCommit) + 1);
-  return upTo
-    .slice(
-      Math.max(
-        0,
-        upTo.findLastIndex((it) => it.mayHaveComeEarlier !== true),
-      ),
-      -1,
-    )
-    .map((it) => it.commit);
-}
-
-/** Records in the entries whether the commit changed the target. "none" must be final, as it can still turn into a change. */
-function applyObservedChange(
-  ledger: Ledger,
-  {
-    change,
-    rule,
-    isFinal,
-    ...observed
-  }: Omit<ObservedChange, "change"> & Pick<SeenCommit, "change"> & { rule: Rule; isFinal: boolean },
-): Ledger {
-  if (change === undefined || (change === "none" && !isFinal)) return ledger;
-  const updated = assignImpacts(ledger, { ...observed, change });
-  // Under `unchanged: skip` such entries are never reported, and their files show that a rollback does not affect them. An entry
-  // that is already "unchanged" is kept, or its commit would be cited instead of it.
-  const isSkipped = ({ impact, location, state }: Entry) =>
-    impact === "none" && !mayAffectGitRepo(location) && state.status !== "unchanged";
-  // A per-app status needs the entry, as evidence that the commit changed nothing.
-  if (rule.unchanged !== "skip" || hasAppScope(rule) || !updated.entries.some(isSkipped)) return updated;
-  return { ...updated, entries: updated.entries.filter((it) => !isSkipped(it)) };
 }

@@ -6,7 +6,7 @@ import type { Message, NamedPullRequest } from "../../message/message.ts";
 import { viewAsPullRequest } from "../../message/pull-request-view.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
 import { getCherryPickName, getReportedImpact } from "../../pull-requests/ledger.ts";
-import { isEntryWanted, mayShowProgress } from "../changes/pull-request-updates.ts";
+import { isEntryWanted, mayShowProgress } from "../changes/pull-request-rules.ts";
 import { isPreviewSubject, parseSubjectSourceName } from "../../delivery/stream/followed-subjects.ts";
 import { sharesComment } from "../../delivery/stream/shares-comment.ts";
 import type { DeliveryState } from "../../delivery/stream/state.ts";

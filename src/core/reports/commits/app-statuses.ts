@@ -18,7 +18,7 @@ import {
   isEntrySuccessful,
 } from "../../pull-requests/ledger.ts";
 import { getEntryVerdict } from "../changes/entry-cause.ts";
-import { isEntryWanted, getNumberPrefix } from "../changes/pull-request-updates.ts";
+import { isEntryWanted, getNumberPrefix } from "../changes/pull-request-rules.ts";
 import type { MessageParams } from "../context.ts";
 import { verdictTexts } from "../../message/sentences/verdict-labels.ts";
 // With `scope: apps`, a stream still follows the whole GitRepo, which determines the order and the messages. But the status of a

@@ -10,12 +10,9 @@ import type { Rollout } from "../../verdict/rollout.ts";
 import { isSkippedAsUnchanged } from "../changes/commit-change.ts";
 import { selectFailureFocus, getNextFailureDueMs } from "../changes/failure-focus.ts";
 import type { LedgerSyncResult } from "../changes/sync-ledger.ts";
-import {
-  listsPullRequests,
-  canListPullRequests,
-  correctResultsByLedger,
-  hasLedgerUpdates,
-} from "../changes/pull-request-updates.ts";
+import { listsPullRequests, hasLedgerUpdates } from "../changes/pull-request-updates.ts";
+import { canListPullRequests } from "../changes/pull-request-rules.ts";
+import { correctResultsByLedger } from "../changes/ledger-results.ts";
 import { buildBaseMessage, addGitDetails } from "./build-message.ts";
 import { collectResultsToReport } from "./commit-results.ts";
 import type { GraphWithDeadline } from "../git-deadline.ts";

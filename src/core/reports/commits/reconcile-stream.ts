@@ -4,7 +4,7 @@ import { executeDecision } from "./execute-decision.ts";
 import { listCrashWarningEndsMs } from "../changes/crash-loops.ts";
 import { listMoreAppsDueMs } from "../changes/entry-apps.ts";
 import { listEntryWaitTimesMs } from "../changes/entry-wait.ts";
-import { listSettlingPullRequests } from "../changes/pull-request-updates.ts";
+import { listSettlingPullRequests } from "../changes/select-entries.ts";
 import { type ReportDecision, decideIfIgnored } from "./decide.ts";
 import { type DeliveryEffect, createUnsentNote } from "../../delivery/stream/effect.ts";
 import { type GraphWithDeadline, addGitDeadline } from "../git-deadline.ts";

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { Landing } from "../../git/landing.ts";
 import { emptyLedger } from "../../pull-requests/ledger.ts";
 import { advanceLedger } from "../../pull-requests/advance-ledger.ts";
-import { correctResultsByLedger } from "./pull-request-updates.ts";
+import { correctResultsByLedger } from "./ledger-results.ts";
 
 test("a commit does not share a later commit's success while its own change has no outcome", () => {
   const push: Landing = { commit: "a", pullRequest: null, files: [{ path: "f", oldPath: "f", lines: { x: 1 } }], carries: [] };
