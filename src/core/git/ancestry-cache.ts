@@ -63,9 +63,8 @@ export class AncestryCache {
     if (this.#isAhead(reverse)) return "behind";
     if (!this.#parents.has(pair.base) || !this.#parents.has(pair.head)) return null;
     const exclusion = this.#proveNotContained(pair);
-    return exclusion === "diverged" || (exclusion === "notContained" && this.#proveNotContained(reverse) !== null)
-      ? "diverged"
-      : null;
+    if (exclusion !== "notContained") return exclusion;
+    return this.#proveNotContained(reverse) === null ? null : "diverged";
   }
 
   /**

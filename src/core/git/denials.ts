@@ -51,7 +51,8 @@ export class QueryDenials {
     pending.isAccessMissing = isFinal ? undefined : true;
     pending.isGivenUp = ageMs >= timeoutMs;
     const pauseMaxMs = pending.isGivenUp ? limits.queryAgainMs : limits.queryRetryMaxMs;
-    pending.notBeforeMs = now + (timeoutMs === 0 ? pauseMaxMs : Math.min(Math.max(Math.ceil(ageMs / 2), pauseMinMs), pauseMaxMs));
+    const backoffMs = Math.max(Math.ceil(ageMs / 2), pauseMinMs);
+    pending.notBeforeMs = now + (timeoutMs === 0 ? pauseMaxMs : Math.min(backoffMs, pauseMaxMs));
     if (pending.isGivenUp && timeoutMs > 0) this.#permanentSinceMs.set(key, pending.deniedSinceMs);
     if (pending.isGivenUp) this.#givenUp.set(key, true);
     evictOldest(this.#permanentSinceMs, limits.gitQueriesMax);

@@ -88,6 +88,7 @@ export function parseChangedFile(file: { path: string; oldPath: string; patch: s
   };
 }
 
+/** For example, "@@ -7,2 +7,2 @@" followed by " a", "-b" and "+c" gives `{ line: 8, removed: 1, added: 1 }`. */
 function parseBlocks(patch: string): readonly DiffBlock[] {
   const blocks: DiffBlock[] = [];
   let line = 0;
@@ -98,7 +99,9 @@ function parseBlocks(patch: string): readonly DiffBlock[] {
     if (line === 0) return [];
     if (text.startsWith("+") || text.startsWith("-")) {
       const last = blocks.at(-1);
-      const block = (last && last.line + last.removed === line && blocks.pop()) || { line, removed: 0, added: 0 };
+      const continuesLast = last !== undefined && last.line + last.removed === line;
+      if (continuesLast) blocks.pop();
+      const block = continuesLast ? last : { line, removed: 0, added: 0 };
       blocks.push(text.startsWith("+") ? { ...block, added: block.added + 1 } : { ...block, removed: block.removed + 1 });
     }
     if (!/^[+@\\]/.test(text)) line += 1;

@@ -51,9 +51,10 @@ export function updateReflog(
 export function markCommitRunning(reflog: readonly ReflogEntry[], commit: string): readonly ReflogEntry[] {
   const running = reflog[findEntryIndex(reflog, commit)];
   if (running === undefined || running.state === "runs") return reflog;
-  return reflog.map((it): ReflogEntry =>
-    it === running ? { ...it, state: "runs" } : it.state === "runs" ? { ...it, state: "ran" } : it,
-  );
+  return reflog.map((it): ReflogEntry => {
+    if (it === running) return { ...it, state: "runs" };
+    return it.state === "runs" ? { ...it, state: "ran" } : it;
+  });
 }
 
 /** True if `commit` is the last commit that was seen ready. */

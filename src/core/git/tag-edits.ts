@@ -35,7 +35,8 @@ export function parseTagEdits(patch: string | null): TagEdits | undefined {
   const rest = [...before, ...after].filter((it) => readImageVersion(it) === null && it.children.size === 0);
   const mayAffectImage = (it: Field | null): boolean =>
     it !== null && (imageAffectingKey.test(it.key) || (it.parent?.key !== "image" && mayAffectImage(it.parent)));
-  const others = rest.length === 0 ? "none" : rest.some(mayAffectImage) ? "unclear" : "harmless";
+  let others: TagEdits["others"] = "none";
+  if (rest.length > 0) others = rest.some(mayAffectImage) ? "unclear" : "harmless";
   const [removed = [], added = []] = [before, after].map((side) => side.flatMap((it) => readImageVersion(it) ?? []));
   if (removed.length + added.length > 2 * versionsMax) return { removed: [], added: [], others: "unclear" };
   return removed.length + added.length === 0 && others === "harmless" ? undefined : { removed, added, others };
@@ -48,7 +49,8 @@ function readImageVersion({ key, value, parent }: Field): Version | null {
   const getSibling = (name: string) => parent.children.get(name)?.value ?? "";
   const repository = getSibling("repository") || getSibling("image") || (parent.key === "image" ? getSibling("name") : "");
   const belongsToImage = repository !== "" || /image$|^values$/i.test(parent.key);
-  if (!(key === "tag" ? belongsToImage : /^image[._-]?tag$/i.test(key)) || getSibling("digest") !== "") return null;
+  const isImageTag = key === "tag" ? belongsToImage : /^image[._-]?tag$/i.test(key);
+  if (!isImageTag || getSibling("digest") !== "") return null;
   const name = repository === "" ? "" : [getSibling("registry"), repository].filter((it) => it !== "").join("/");
   return toImageVersion({ ...parseImageReference(`:${value}`), name });
 }
@@ -58,23 +60,24 @@ function parseHunkFields(hunk: string, sign: string): readonly Field[] {
   const fields: Field[] = [];
   let current: Field = { key: "", indent: -1, value: "", isChanged: false, parent: null, children: new Map() };
   for (const line of hunk.split("\n")) {
-    const text =
-      line
-        .slice(1)
-        .split(/(?:^| )#/, 1)[0]
-        ?.trimEnd() ?? "";
+    const [withoutComment = ""] = line.slice(1).split(/(?:^| )#/, 1);
+    const text = withoutComment.trimEnd();
     if (text === "" || (line[0] !== " " && line[0] !== sign)) continue;
     for (const { key, indent, value } of parseLineEntries(text)) {
       while (current.parent !== null && current.indent >= indent) current = current.parent;
       const field: Field = { key, indent, value, isChanged: line[0] === sign, parent: current, children: new Map() };
       current.children.set(key, field);
-      fields.push((current = field));
+      fields.push(field);
+      current = field;
     }
   }
   return fields;
 }
 
-/** The entries of one line. Those within braces count as indented below their key, and a list's item has the key "-". */
+/**
+ * The entries of one line. Those within braces count as indented below their key, and a list's item has the key "-". For
+ * example, `- image: {tag: v2}` gives "-" at indent 1, "image" at 2, and "tag" at 3 with the value "v2".
+ */
 function parseLineEntries(text: string): readonly Pick<Field, "key" | "indent" | "value">[] {
   const start = text.search(/[^ -]|-\S|$/);
   const unquote = (it: string) => it.trim().replace(/^(["'])(.*)\1$/, "$2");

@@ -17,7 +17,7 @@ import type { DeliveryState } from "../delivery/stream/state.ts";
 import type { StreamState } from "../delivery/stream/stream.ts";
 import { buildMessageRow } from "./comments/rollout-row.ts";
 
-/** Records what a receiver now shows, from the notes that `learn` returned for a send. */
+/** Records what a receiver now shows, from the notes that `handleSendResult` returned for a send. */
 export function recordSendResult(state: DeliveryState, effects: readonly DeliveryEffect[], now: number): void {
   for (const note of effects.flatMap((it) => (it.kind === "note" ? it.note : []))) {
     if (note.kind !== "delivered" && note.kind !== "parked") continue;

@@ -30,8 +30,11 @@ export function getWaitingTimes({ rule, rollout, journal }: WaitContext): Waitin
   if (!isWaiting || getDestinationTraits(rule.config.type).marksCommits || !mayAcceptEvent(rule, { type: "GitRepoWaiting" }))
     return { slowMs: Infinity, longMs: Infinity };
   const longMs = (journal.openSinceMs ?? rollout.startedMs) + rule.timing.notReadyDeadlineMs + longAfterDeadlineMs;
+  let slowMs = Infinity;
+  if (rollout.causeId !== undefined) slowMs = rollout.startedMs;
+  else if (isEditedInPlace(rule)) slowMs = getSlowFromMs(rollout);
   return {
-    slowMs: rollout.causeId !== undefined ? rollout.startedMs : isEditedInPlace(rule) ? getSlowFromMs(rollout) : Infinity,
+    slowMs,
     // A commit that joins a long wait first gets time to reach the other clusters.
     longMs: Math.max(longMs, rollout.startedMs + limits.pendingUpdateMs),
   };

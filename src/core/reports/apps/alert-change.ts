@@ -59,14 +59,9 @@ export function detectAlertChange(
   // An alert stays open while Fleet does not show its failure, as during the rollout of a fix. No message is due then.
   if (due === undefined || health.kind !== "failed" || health.harm !== due.harm) return undefined;
   const isRepeated = hasFailedAgain(compared, health, context) && findUnrelatedChanges(compared, context).length === 0;
-  if (
-    step === "keep" &&
-    !isRepeated &&
-    !hasFailureWorsened(compared.reported?.failure ?? {}, toOpenFailure(compared, due, context))
-  )
-    return undefined;
+  if (step !== "keep" || isRepeated) return buildFailureChange(compared, { health, due }, context);
+  if (!hasFailureWorsened(compared.reported?.failure ?? {}, toOpenFailure(compared, due, context))) return undefined;
   const change = buildFailureChange(compared, { health, due }, context);
-  if (step !== "keep" || isRepeated) return change;
   // When another cluster breaks, the apps of a shared alert reach their deadlines one after the other.
   const isShared =
     before !== undefined &&
@@ -130,7 +125,8 @@ export function buildFailureChange(
 ): AppChange {
   const { bundle, reported, isNew } = compared;
   const { verdict } = health;
-  const [change, isAgain] = [newAppChange("AppFailed", compared, context), hasOtherContent(compared)];
+  const change = newAppChange("AppFailed", compared, context);
+  const isAgain = hasOtherContent(compared);
   // Fleet shows no content while its Job fails. Without a fingerprint, the next change would be mistaken for the content that has
   // failed.
   const fingerprint =
@@ -191,12 +187,10 @@ export function refreshFailureRecord(
   const hasSameContent =
     isRetried || (unrelated.length > 0 && unrelated.every((it) => getEntryHealthySinceMs(it, bundle) !== Infinity));
   const expected = previouslyExpected.filter((it) => isStillExpected(it, context));
+  const updatesFingerprint = hasSameContent || (failure.stamp === "" && health.kind === "failed");
   return {
     ...kept,
-    stamp:
-      hasSameContent || (failure.stamp === "" && health.kind === "failed")
-        ? getContentFingerprint(bundle) || failure.stamp
-        : failure.stamp,
+    stamp: updatesFingerprint ? getContentFingerprint(bundle) || failure.stamp : failure.stamp,
     harm: step === "escalate" || step === "downgrade" ? failure.harm : due.harm,
     ...(due.clusters && { clusters: due.clusters }),
     ...shrinkExtent(failure, toOpenFailure(compared, due, context)),

@@ -49,7 +49,8 @@ export function listAlertKeys(
   alert: { isEscalated: boolean; endsFailure: boolean },
 ): readonly string[] {
   const name = identity.subject.slice(appSubjectPrefix.length);
-  const [first, second] = [buildAlertKey(identity, name), buildAlertKey(identity, `${name}+down`)];
+  const first = buildAlertKey(identity, name);
+  const second = buildAlertKey(identity, `${name}+down`);
   if (!alert.isEscalated) return [first];
   return alert.endsFailure ? [first, second] : [second];
 }

@@ -60,7 +60,8 @@ function isSameApp(one: AppIdentity, other: AppIdentity): boolean {
 
 function buildRemovalChange(before: RecordInStream, { isUninstalled }: { readonly isUninstalled: boolean }): AppChange {
   const { identity, clusterStage, stages, serial, ran } = before.record;
-  const removal = !isUninstalled ? "unreported" : ran?.keepsResources === true ? "unmanaged" : "uninstalled";
+  const uninstallKind = ran?.keepsResources === true ? "unmanaged" : "uninstalled";
+  const removal = isUninstalled ? uninstallKind : "unreported";
   const after = { identity, clusterStage, stages, serial: serial + 1, landings: [], isGone: true } as const;
   return { event: "AppRemoved", before, after, cause: removal, timing: "due", entries: [], changedBy: "", details: { removal } };
 }
@@ -79,22 +80,14 @@ export function reportAllAppsRemoved(state: DeliveryState, { stream, rule, reaso
   if (rule === null || !hasAppEvents(rule) || !(stream.identity.subject === "" || isAppStream(stream.identity))) return;
   const appRecords = collectAppRecords(state, { rule, identity: stream.identity });
   if (appRecords.own?.apps === undefined && appRecords.appStreams.length === 0) return;
-  const remark =
-    reason === "removed"
-      ? `The ${getSourceKind(stream.identity.gitRepoName)} was deleted`
-      : rule.isPrevious === true
-        ? "The configuration no longer routes it to this destination"
-        : "The stage was removed or has no clusters for it";
+  const remark = describeClosure({ stream, rule, reason });
   const changes = [...appRecords.byKey.values()]
     .filter((it) => it.record.isGone !== true)
     .map((it) => buildRemovalChange(it, { isUninstalled: reason === "removed" }))
     .map((it) => ({ ...it, details: { ...it.details, remark } }));
   const closing = buildClosingMessage(appRecords.own ?? stream, { commitResults: [], pullRequests: [] }, now);
-  const {
-    gitRepo,
-    target,
-    rollout: { key },
-  } = closing;
+  const { gitRepo, target } = closing;
+  const { key } = closing.rollout;
   const base = composeEventMessage({ event: "AppRemoved", target, gitRepo, key, startedMs: now, failure: "" }, now);
   for (const batch of groupIntoBatches(changes)) queueBatch(appRecords, { batch, base }, now);
   if (appRecords.own?.apps !== undefined) setReportedApps(appRecords.own, undefined);
@@ -102,4 +95,10 @@ export function reportAllAppsRemoved(state: DeliveryState, { stream, rule, reaso
     setOrphanRule(appStream, toAppStreamRule(rule));
     orphanStream(state, { stream: appStream, reason }, now);
   }
+}
+
+function describeClosure({ stream, rule, reason }: StreamClosure): string {
+  if (reason === "removed") return `The ${getSourceKind(stream.identity.gitRepoName)} was deleted`;
+  if (rule?.isPrevious === true) return "The configuration no longer routes it to this destination";
+  return "The stage was removed or has no clusters for it";
 }

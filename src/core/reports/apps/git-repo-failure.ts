@@ -119,7 +119,8 @@ function getOpenAlertRecord(before: RecordInStream | undefined): ReportedAppReco
 }
 
 /**
- * The commit that broke Fleet's Job; `noCauseCommit` for other failures. A later commit that fails in the same way has the same `causeCommit`.
+ * The commit that broke Fleet's Job; `noCauseCommit` for other failures. A later commit that fails in the same way has the same
+ * `causeCommit`.
  */
 function getFailureFingerprint(failure: Failure, { rollout }: AppReportContext): string {
   return failure.kind === "job" ? (failure.causeCommit ?? rollout.key.commit) : noCauseCommit;

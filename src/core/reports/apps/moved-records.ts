@@ -22,7 +22,7 @@ export function moveRecords(instances: ReadonlyMap<string, AppInstance>, whole: 
   for (const [key, { record }] of byKey)
     if (record.isGone !== true && (!instances.has(key) || record.failure !== undefined)) toCheck.add(record.identity.bundle);
   for (const [key, { bundle }] of instances)
-    if (byKey.get(key)?.record.isGone !== undefined || !byKey.has(key)) toCheck.add(bundle.facts.name);
+    if (!byKey.has(key) || byKey.get(key)?.record.isGone !== undefined) toCheck.add(bundle.facts.name);
   if (toCheck.size === 0) return;
   const instancesByBundle = Map.groupBy(instances.values(), (it) => it.bundle.facts.name);
   const recordsByBundle = Map.groupBy(byKey, ([, it]) => it.record.identity.bundle);
@@ -42,9 +42,11 @@ export function reserveRecords(
   instances: ReadonlyMap<string, AppInstance>,
   { appRecords, stream, timer }: AppReportContext,
 ): void {
-  const unrecorded = [...instances.values()].filter(
-    (it) => it.bundle.isOnTarget && (findAppRecord(it)?.record.isGone ?? !findAppRecord(it)),
-  );
+  const hasNoRecord = (instance: AppInstance) => {
+    const found = findAppRecord(instance);
+    return found === undefined || found.record.isGone === true;
+  };
+  const unrecorded = [...instances.values()].filter((it) => it.bundle.isOnTarget && hasNoRecord(it));
   const inSeveralStages = [...Map.groupBy(unrecorded, (it) => it.bundle.facts.name).values()]
     .filter((it) => it.length > 1)
     .flat();
@@ -157,15 +159,16 @@ function findSuccessors({ record: { failure }, instance: own }: PreviousRecord, 
   const failed = failure?.clusters;
   if (failed === undefined) {
     // Such a failure counts for all clusters of its instance, so it moves only if that instance is gone.
+    if (own !== undefined) return [];
     const unhealthy = others.filter((it) => it.bundle.phase !== "ready");
-    const successors = own === undefined ? (unhealthy.length > 0 ? unhealthy : others.slice(0, 1)) : [];
+    const successors = unhealthy.length > 0 ? unhealthy : others.slice(0, 1);
     return successors.map((instance) => ({ instance, clusters: undefined }));
   }
-  const failedOn = (instance: AppInstance) =>
+  const listFailedClusters = (instance: AppInstance) =>
     instance.bundle
       .clusters()
       .map((it) => toShortHash(it.key))
       .filter((it) => failed.includes(it));
-  if (others.length === 0 || (own !== undefined && failedOn(own).length === failed.length)) return [];
-  return others.map((instance) => ({ instance, clusters: failedOn(instance) })).filter((it) => it.clusters.length > 0);
+  if (others.length === 0 || (own !== undefined && listFailedClusters(own).length === failed.length)) return [];
+  return others.map((instance) => ({ instance, clusters: listFailedClusters(instance) })).filter((it) => it.clusters.length > 0);
 }

@@ -29,7 +29,8 @@ export function resolveMutedAlerts(state: DeliveryState, { stream, rule, rollout
   const timer = new WakeTimer(now);
   const recovered = listUnsettledRecords(appRecords, stream).filter((it) => hasRecovered(it, { rule, rollout, timer }));
   const changes = recovered.map((record): AppChange => {
-    const [{ identity }, before] = [record, appRecords.byKey.get(getAppRecordKey(record))];
+    const { identity } = record;
+    const before = appRecords.byKey.get(getAppRecordKey(record));
     const after = buildNextRecord(before, {
       identity,
       failure: undefined,
@@ -56,8 +57,6 @@ function hasRecovered(
   const bundle = rollout.targetBundles?.byName.get(identity.bundle);
   if (bundle === undefined) return false;
   const open = { harm: failure.harm ?? "down", clusters: failure.clusters };
-  return (
-    computeDesiredAlert(open, { bundle, health: computeAppHealth(bundle, rollout), settleMs: rule.timing.settleMs, timer }) ===
-    undefined
-  );
+  const health = computeAppHealth(bundle, rollout);
+  return computeDesiredAlert(open, { bundle, health, settleMs: rule.timing.settleMs, timer }) === undefined;
 }

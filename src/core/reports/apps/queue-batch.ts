@@ -33,26 +33,25 @@ interface BatchOptions extends Omit<AppMessageSources, "rule"> {
 
 /** Queues the messages of a batch that the rule accepts, and records all its changes. */
 export function queueBatch(appRecords: AppRecords, options: BatchOptions, now: number): DeliveryEffect[] {
+  const { rule } = appRecords;
   const { batch } = options;
   const effects: DeliveryEffect[] = [];
   const { accepted = [], rejected = [] } = Object.groupBy(batch.changes, (change) => {
-    const message =
-      mayReportChange(appRecords.rule, change) && needsFilter(appRecords.rule, change)
-        ? buildAppMessage([change], { ...options, rule: appRecords.rule })
-        : undefined;
-    const result =
-      message && evaluateRuleFilter(appRecords.rule, { ...message, ...(endsOwnFailure(change) && { endsFailure: true }) });
-    if (message && result?.kind === "error")
+    if (!mayReportChange(rule, change)) return "rejected";
+    if (!needsFilter(rule, change)) return "accepted";
+    const message = buildAppMessage([change], { ...options, rule });
+    const result = evaluateRuleFilter(rule, { ...message, ...(endsOwnFailure(change) && { endsFailure: true }) });
+    if (result.kind === "error")
       effects.push(...recordFilterError(appRecords.state, { ...appRecords, message, error: result.error }));
-    return mayReportChange(appRecords.rule, change) && (result?.kind ?? "yes") === "yes" ? "accepted" : "rejected";
+    return result.kind === "yes" ? "accepted" : "rejected";
   });
   storeAppRecords(appRecords, { records: rejected.flatMap(buildUnreportedRecord) }, now);
-  for (const routed of groupByRoute(accepted, { ...options, rule: appRecords.rule })) {
+  for (const routed of groupByRoute(accepted, { ...options, rule })) {
     const opensAlerts = batch.event === "AppFailed" && routed.every((it) => it.isUpdate !== true);
     const isShared =
       !opensAlerts || isMassFailure({ changes: routed, expected: batch.expected }) || findExpectingAlert(appRecords, routed);
-    for (const changes of isShared ? [routed] : Map.groupBy(routed, (it) => it.after.identity.bundle).values())
-      effects.push(...queueChanges(appRecords, { ...options, batch: { ...batch, changes } }, now));
+    const groups = isShared ? [routed] : Map.groupBy(routed, (it) => it.after.identity.bundle).values();
+    for (const changes of groups) effects.push(...queueChanges(appRecords, { ...options, batch: { ...batch, changes } }, now));
   }
   return effects;
 }
@@ -72,10 +71,9 @@ export function mayReportChange(rule: Rule, change: AppChange): boolean {
  * failure is checked again. Otherwise a changed filter would leave an alert open.
  */
 function needsFilter({ when }: Rule, { event, before }: AppChange): boolean {
-  return (
-    when !== null &&
-    ((event === "AppFailed" && before?.record.failure === undefined) || !(before && isAppUnsettled(before.record)))
-  );
+  if (when === null) return false;
+  const isNewFailure = event === "AppFailed" && before?.record.failure === undefined;
+  return isNewFailure || before === undefined || !isAppUnsettled(before.record);
 }
 
 /** The record of a change that the rule rejects, if it needs one. */

@@ -26,9 +26,8 @@ export function explainRecovery(change: AppChange, compared: ComparedApp, contex
     .filter(({ state }) => state.isRevertPending === true || state.ms >= rollout.startedMs)
     .map((it) => formatEntryName(it, getNumberPrefix(appRecords.rule)));
   const isBack = !isNew && health.kind === "ready";
-  const hadOtherVersion = ![undefined, hashVersions(bundle, context)].includes(
-    (reported?.failure ?? reported?.warning)?.versions,
-  );
+  const failedVersions = (reported?.failure ?? reported?.warning)?.versions;
+  const hadOtherVersion = failedVersions !== undefined && failedVersions !== hashVersions(bundle, context);
   return {
     ...change,
     entries: entries.filter((it) => mayBeUndone(it) !== true),

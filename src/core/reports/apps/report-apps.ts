@@ -62,7 +62,7 @@ import { awaitsVerdicts } from "./sibling-wait.ts";
  * Reports the events about apps. Each evaluation compares the verdict on every bundle with the record of what was reported:
  * 1. stage-contexts.ts splits each bundle by the stages of its clusters, and moved-records.ts handles renamed stages.
  * 2. app-change.ts, app-removal.ts and git-repo-failure.ts detect what has happened to each app. alert-change.ts has the table
- * for alerts.
+ *    for alerts.
  * 3. batches.ts groups the changes of one cause, and lets them wait briefly for each other.
  * 4. queue-batch.ts applies the rule's filter, selects the stream, and queues the message together with the new records.
  * 5. expected-updates.ts and sibling-wait.ts let that message wait for messages of other streams that have the same cause.
@@ -116,6 +116,7 @@ export function reportApps(
     isForced,
     ...lookups,
   };
+
   const instances = collectAppInstances(context);
   moveRecords(instances, context);
   if (isFirstEvaluation) initializeRecords(instances, context);
@@ -144,7 +145,8 @@ function advanceAppsCommit(
 ): boolean {
   const { apps = emptyReportedApps, guessed, journal } = stream;
   const { commit, forceSyncGeneration } = rollout.key;
-  if (commit === unknownCommit || commit === apps.commit) return commit !== unknownCommit;
+  if (commit === unknownCommit) return false;
+  if (commit === apps.commit) return true;
   const awaitsGitSinceMs = Math.min(stream.awaitsGitSinceMs, stream.appWaits?.get("order") ?? Infinity);
   const timedGraph = addGitDeadline(graph, { stream: { guessed, awaitsGitSinceMs }, rule }, timer.now);
   const relation = createCommitOrder({ rule, rollout, journal }, timedGraph);
@@ -207,6 +209,7 @@ function reportChanges(
   const updates = addSimilarFailures(due, { instances, whole: context, isReportable });
   publishExpectedUpdates(context, { instances: all, updates, isReportable });
   if (updates.length === 0) return [];
+
   const changed = new Set(updates.map((it) => getAppRecordKey(it.after)));
   const expected = [...instances].flatMap(([key, it]) =>
     changeByInstance.get(it) || changed.has(key) ? [] : listExpectedChanges(it.bundle, it.context),
@@ -214,11 +217,8 @@ function reportChanges(
   const base = buildBaseMessage(context);
   const batches = groupIntoBatches([...updates, ...expected.filter(isReportable)]).map((it) => dropExpectedIfMoved(it, context));
   const effects = batches.flatMap((batch) => {
-    if (
-      !batchWindow.isDue(batch, { awaitsDetails: areLandingsPending(batch.changes, context) }) ||
-      awaitsVerdicts(batch, context, batchWindow)
-    )
-      return [];
+    const awaitsDetails = areLandingsPending(batch.changes, context);
+    if (!batchWindow.isDue(batch, { awaitsDetails }) || awaitsVerdicts(batch, context, batchWindow)) return [];
     // The commit that a message names is stored with it, for the order after a restart.
     markUnsaved(appRecords.state, context.stream, { isUrgent: false, now: timer.now });
     return queueBatch(appRecords, { batch, base, context, beganMs: batchWindow.getStartMs(batch) }, timer.now);

@@ -80,11 +80,12 @@ function sumClusterCounts(all: readonly ClusterCounts[]): ClusterCounts {
 
 /** Lists each bundle once. The lists may be truncated, so a count is exact only if the stages have the same bundles or few. */
 function mergeChanges(all: readonly RolloutChanges[]): RolloutChanges {
-  const [only] = all.length === 1 ? all : [];
+  const only = all.length === 1 ? all[0] : undefined;
   if (only !== undefined) return only;
-  const listOf = (read: (it: RolloutChanges) => readonly BundleChange[]) =>
+  const mergeByName = (read: (it: RolloutChanges) => readonly BundleChange[]) =>
     [...Map.groupBy(all.flatMap(read), (it) => it.name).values()].map(mergeBundleChanges);
-  const [added, changed] = [listOf((it) => it.added), listOf((it) => it.changed)];
+  const added = mergeByName((it) => it.added);
+  const changed = mergeByName((it) => it.changed);
   const addedCount = Math.max(added.length, ...all.map((it) => it.addedCount));
   const changedCount = Math.max(changed.length, ...all.map((it) => it.changedCount));
   return { added, changed, removed: [], addedCount, changedCount, removedCount: 0 };

@@ -130,7 +130,8 @@ function listCommitsBefore(
   { commit, introducedBy }: { commit: string; introducedBy: string },
   { journal, ledger }: StreamState,
 ): readonly string[] {
-  const [commits, landings] = [journal.commits.map((it) => it.commit), ledger.entries.map((it) => it.commit)];
+  const commits = journal.commits.map((it) => it.commit);
+  const landings = ledger.entries.map((it) => it.commit);
   const before = (all: readonly string[], end: string) => all.slice(0, Math.max(0, all.indexOf(end)));
   // `introducedBy` may be a later commit, if Fleet advanced before it showed the effect of this one.
   const later = new Set(landings.includes(commit) ? landings.slice(landings.indexOf(commit)) : [commit]);

@@ -27,7 +27,8 @@ export function addSimilarFailures(
   const firstFailures = new Map(opening.toReversed().map((it) => [it.after.identity.bundle, it]));
   const byKey = new Map(updates.map((it) => [getAppRecordKey(it.after), it]));
   const similar = [...instances].flatMap(([key, instance]) => {
-    const [first, own] = [firstFailures.get(instance.bundle.facts.name), byKey.get(key)];
+    const first = firstFailures.get(instance.bundle.facts.name);
+    const own = byKey.get(key);
     if (first === undefined) return [];
     const change = own?.event === "AppFailed" ? own : anticipateFailure(instance, { first, whole });
     return change !== undefined && isSimilarFailure(change, first) && isReportable(change) ? [change] : [];

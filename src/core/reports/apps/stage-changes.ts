@@ -60,8 +60,8 @@ export function nameAppsAcrossStages(
   stages: readonly StageChanges[],
   { bundleChanges, context }: { bundleChanges: RolloutChanges; context: AppReportContext },
 ): NamedApps {
-  const [only] = stages.length === 1 && stages[0]?.context.clusterStage === "" ? stages : [];
-  if (only !== undefined)
+  const only = stages.length === 1 ? stages[0] : undefined;
+  if (only?.context.clusterStage === "")
     return nameAppsWithClusters({ bundles: only.bundles, changes: bundleChanges, ...only.scope }, getSources(only.context));
   const found = stages.flatMap((stageChanges) => stageChanges.changes.map(({ after }) => ({ stageChanges, ...after.identity })));
   const byName = Map.groupBy(found, (it) => it.name);

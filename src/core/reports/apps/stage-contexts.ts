@@ -42,7 +42,7 @@ function createStageContext(
   { clusterStage, rollout }: { clusterStage: string; rollout: Rollout },
 ): AppReportContext {
   const { targetBundles = whole.targetBundles } = rollout;
-  const [stage] = clusterStage === "" ? [] : (rollout.stages?.all ?? []);
+  const stage = clusterStage === "" ? undefined : rollout.stages?.all[0];
   const affectsStage = ({ places }: Entry, bundle: string) => {
     const own = places?.[bundle];
     if (own === undefined) return true;
@@ -54,7 +54,7 @@ function createStageContext(
     rollout,
     targetBundles,
     clusterStage,
-    // Only a message needs this.
+    // Computed lazily, because only a message needs it.
     ledger: stage === undefined ? whole.ledger : () => (ledger ??= narrowLedgerToStage(whole.ledger(), stage)),
     getEntries: (bundle) => whole.getEntries(bundle).filter((it) => affectsStage(it, bundle)),
   };

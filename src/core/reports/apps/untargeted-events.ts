@@ -112,7 +112,8 @@ function addClusters(message: Message, clusters: readonly string[]): Message {
   const why = `${whose} labels or groups changed`;
   if (event === "AppRemoved")
     return { ...withLocations, appUpdate: { ...appUpdate, remark: `No longer targeted because ${why}` } };
-  const [text, failedNames] = [`uninstalled because ${why}`, clusters.slice(0, limits.namesInDescriptionMax)];
+  const text = `uninstalled because ${why}`;
+  const failedNames = clusters.slice(0, limits.namesInDescriptionMax);
   const failure = {
     kind: "cluster",
     message: text,

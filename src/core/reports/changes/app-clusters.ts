@@ -40,12 +40,13 @@ function findAffectedClusters(
   const health = computeAppHealth(bundle, rollout);
   // A failure also counts the clusters that are about to fail in the same way.
   const failedNames = health.kind === "failed" ? health.verdict.clusters.failedNames : [];
+  // The first test that matches any cluster applies.
   const tests: readonly ((it: BundleOnCluster) => boolean)[] =
     only === "failing"
       ? [(it) => it.status === "failed" || failedNames.includes(it.name)]
       : [(it) => it.symptom !== undefined, (it) => it.status !== "ready"];
   const narrowed = only === undefined ? undefined : tests.map((test) => changed.filter(test)).find((it) => it.length > 0);
-  return narrowed ?? (own && changed);
+  return narrowed ?? (own === undefined ? undefined : changed);
 }
 
 /** Includes the stages that are derived from names and folders. */
@@ -85,7 +86,9 @@ export function listBundleSubsets(name: string, filter: AffectedClusterFilter, r
   if (affected === undefined && isUniform && stages.reduce((sum, it) => sum + countClusters(it), 0) <= bundle.clusterCount)
     return stages.map((stage) => toSubset({ name: "", stage }));
   return groupEquivalentClusters([bundle.facts], affected ?? bundle.clusters()).map((group) => {
-    const [subset, total, clusters] = [toSubset(group[0]), countClusters(group[0].stage), group.map((it) => it.name)];
+    const subset = toSubset(group[0]);
+    const total = countClusters(group[0].stage);
+    const clusters = group.map((it) => it.name);
     if (subset.stage === unnamedStage) return { ...subset, clusters };
     return group.length < total ? { ...subset, clusters, among: { app, total } } : subset;
   });

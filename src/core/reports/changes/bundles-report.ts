@@ -30,11 +30,9 @@ export function buildBundlesReport(params: MessageParams, landings: BundlesRepor
   if (targetBundles === undefined || getHelmOpName(gitRepo.name) !== null) return undefined;
   const { byName, isWritten, isSettled, leaving } = targetBundles;
   const bundles = listSortedBundles(rollout);
-  const [apps, shortenName, getVersions] = [
-    createAppResolver(rollout, ledger),
-    createNameShortener(gitRepo, ledger.truncatedFolders),
-    createVersionFinder(params),
-  ];
+  const apps = createAppResolver(rollout, ledger);
+  const shortenName = createNameShortener(gitRepo, ledger.truncatedFolders);
+  const getVersions = createVersionFinder(params);
   const changes = getRolloutChanges(params);
   const each = bundles.map((bundle): BundleReport => {
     const { facts, record, phase, isKnown, clusterCount } = bundle;
@@ -66,11 +64,8 @@ export function buildBundlesReport(params: MessageParams, landings: BundlesRepor
   const count = isWritten ? byName.size : undefined;
   const whole = describeContent(bundles, params);
   const edits = ledger.entries
-    .filter(
-      (it) =>
-        (isEntrySuccessful(it.state) || isEntryOpen(it.state)) &&
-        (it.content === "whole" || isEntryEdited(it, ledger, getNumberPrefix(params.rule))),
-    )
+    .filter((it) => isEntrySuccessful(it.state) || isEntryOpen(it.state))
+    .filter((it) => it.content === "whole" || isEntryEdited(it, ledger, getNumberPrefix(params.rule)))
     .map(toEdit);
   return {
     text: getBundlesFingerprint(params),
@@ -134,6 +129,7 @@ function listSortedBundles({ targetBundles }: Rollout): readonly TargetBundle[] 
   return bundles.sort((one, other) => (one.facts.name < other.facts.name ? -1 : 1));
 }
 
+/** True if the bundle has changed only because a bundle in one of its subfolders has. */
 function followsChild(
   bundle: TargetBundle,
   {
@@ -159,7 +155,7 @@ function isUnready(bundle: TargetBundle, rollout: Rollout): boolean {
 }
 
 function describeContent(bundles: readonly TargetBundle[], params: Sources): DesiredContent {
-  const [only] = bundles.length === 1 ? bundles : [];
+  const only = bundles.length === 1 ? bundles[0] : undefined;
   return {
     stamp: params.rollout.targetBundles?.isWritten === true ? fingerprintContent(bundles) : undefined,
     hasOwnValues: bundles.some((it) => it.values?.from === "byTarget") || undefined,
@@ -172,12 +168,13 @@ function describeContent(bundles: readonly TargetBundle[], params: Sources): Des
  * clusters, may have no digest for a long time. Its revision is used instead.
  */
 function fingerprintContent(bundles: readonly TargetBundle[]): string | undefined {
-  if (bundles.some((it) => !it.isKnown && it.phase !== "failed" && (!it.isChanged || hasVariants(it)))) return undefined;
+  const mayUseRevision = (it: TargetBundle) => it.phase === "failed" || (it.isChanged && !hasVariants(it));
+  if (!bundles.every((it) => it.isKnown || mayUseRevision(it))) return undefined;
   const revisions = bundles.map(({ facts: { revision, digest } }): BundleRevision => ({
     revision,
     ...(digest === undefined ? { files: "", options: revision } : parseDigest(digest)),
   }));
-  const [only] = revisions.length === 1 ? revisions : [];
+  const only = revisions.length === 1 ? revisions[0] : undefined;
   const hashField = (field: keyof BundleRevision) =>
     revisions.some((it) => it[field] === "") ? "" : toShortHash(revisions.map((it) => it[field]).join());
   return serializeBundleRevision(

@@ -56,7 +56,8 @@ export function computeChangesByPart(change: Change, sources: Sources): RolloutC
   const whole = computeChanges(change, sources);
   const compareByPart = (found: BundleChange): BundleChange => {
     const { name } = found;
-    const [before, bundle] = [change.before.find((it) => it.name === name), sources.rollout.targetBundles?.byName.get(name)];
+    const before = change.before.find((it) => it.name === name);
+    const bundle = sources.rollout.targetBundles?.byName.get(name);
     if (before === undefined || bundle === undefined) return found;
     const touched = listTouchedClusters(before, bundle).filter(([it]) => isInSelection(change.places?.[name], it));
     const each = touched.flatMap(
@@ -69,9 +70,9 @@ export function computeChangesByPart(change: Change, sources: Sources): RolloutC
 }
 
 function computeChanges({ names, before }: Change, sources: Sources): RolloutChanges {
-  const now = names.flatMap((it) => sources.rollout.targetBundles?.byName.get(it) ?? []);
+  const current = names.flatMap((it) => sources.rollout.targetBundles?.byName.get(it) ?? []);
   return addValueTagImages(
-    computeChangesSince({ bundles: before, touched: names }, new Map(now.map((it) => [it.facts.name, it]))),
+    computeChangesSince({ bundles: before, touched: names }, new Map(current.map((it) => [it.facts.name, it]))),
     sources,
   );
 }

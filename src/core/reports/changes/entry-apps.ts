@@ -232,7 +232,9 @@ function removeLaterVersions(current: NamedApps, { details: { apps }, state, int
 function listChangedBundles(entry: Entry, rollout: Rollout): readonly string[] {
   const { bundles, pendingMatch } = entry;
   const withFiles = pendingMatch === undefined && bundles !== undefined ? [] : (findBundlesContainingFiles(entry, rollout) ?? []);
-  return [bundles?.filter((it) => withFiles.includes(it))].find((it) => it?.length) ?? bundles ?? withFiles;
+  if (bundles === undefined) return withFiles;
+  const narrowed = bundles.filter((it) => withFiles.includes(it));
+  return narrowed.length > 0 ? narrowed : bundles;
 }
 
 /**

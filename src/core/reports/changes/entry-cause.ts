@@ -35,7 +35,7 @@ export function recordEntryCauses(ledger: Ledger, rollout: Rollout): Ledger {
     // Once a later change has overwritten some of the entry's lines, a new cause may belong to that later change.
     const isOwn = entry.content === "whole" || found?.text === entry.details.cause?.text;
     const kept = entry.details.cause && (isCauseKnown ? { text: entry.details.cause.text } : entry.details.cause);
-    const cause = (isOwn && found) || kept;
+    const cause = isOwn && found !== undefined ? found : kept;
     return isSameValue(cause, entry.details.cause) ? entry : withEntryDetails(entry, { cause });
   });
 }

@@ -84,10 +84,8 @@ function getDueMs({ state: { wait, ms, commit } }: Entry, { key, startedMs }: Ro
 
 function shouldReportWait({ reason, ms }: EntryWait, entry: Entry, rollout: Rollout): boolean {
   const reportedReason = entry.state.wait?.reason;
-  const [isPodFailure, wasPodFailure] = [
-    entry.details.cause?.podFault !== undefined && isPodCause(reason),
-    isPodCause(reportedReason ?? ""),
-  ];
+  const isPodFailure = entry.details.cause?.podFault !== undefined && isPodCause(reason);
+  const wasPodFailure = isPodCause(reportedReason ?? "");
   // A crashing Pod shows no failure between its crashes.
   if (isPodFailure !== wasPodFailure) return isPodFailure;
   const isOther = reportedReason === undefined || (reason !== "" && stripPodCounts(reason) !== stripPodCounts(reportedReason));

@@ -89,7 +89,8 @@ export function getStageNames({ rule, rollout: { target, gitRepo } }: LedgerCont
 function applyFailures(ledger: Ledger, context: LedgerContext): Ledger {
   const { rule, rollout } = context;
   const { failure } = rollout;
-  const [isByBundle, numberPrefix] = [usesBundleOutcomes(rule), getNumberPrefix(rule)];
+  const isByBundle = usesBundleOutcomes(rule);
+  const numberPrefix = getNumberPrefix(rule);
   const bundleFailures = failure !== null || isByBundle ? toBundleFailures(listBundleVerdicts(rollout), context) : [];
   if (failure === null) return markCulpritsFailed(ledger, bundleFailures, numberPrefix);
   const rolloutFailure = toFailureSnapshot({ ...rollout, failure }, context);

@@ -19,18 +19,14 @@ export function selectFailureFocus({ rule: { config }, rollout, ledger, received
   const failed = listFailedApps(rollout);
   const reported = new Set(listReportedFailing(received, rollout));
   const { acknowledged } = received;
-  const isKnown = acknowledged?.commit === key.commit && isFailureEvent(acknowledged.event);
+  const isCommitReported = acknowledged?.commit === key.commit && isFailureEvent(acknowledged.event);
   const quoted = isGitRepoFailure(failure) ? undefined : failed.find((it) => isQuoted(it, failure));
   const unreported = failed.find((it) => !reported.has(it.name));
   // A commit's own failure is reported first. Any other follows in a separate message.
-  const isOwnFirst = !isKnown && (failure.standingSinceMs === undefined || isGitRepoFailure(failure));
+  const isOwnFirst = !isCommitReported && (failure.standingSinceMs === undefined || isGitRepoFailure(failure));
   const first = isOwnFirst ? quoted : (unreported ?? quoted);
-  if (first === undefined || rollout.bundles < 2)
-    return {
-      named: [],
-      isAdditional: false,
-      failing: [...reported, ...(first && !reported.has(first.name) ? [first.name] : [])],
-    };
+  if (first === undefined) return { named: [], isAdditional: false, failing: [...reported] };
+  if (rollout.bundles < 2) return { named: [], isAdditional: false, failing: [...new Set([...reported, first.name])] };
   const toReasonKey = ({ name, verdict }: FailedApp) =>
     JSON.stringify([reported.has(name), verdict.failure?.causeCommit, findFailedChanges(ledger, name).map(getEntryId)]);
   const reason = toReasonKey(first);

@@ -35,8 +35,9 @@ export function nameMessageApps({ rollout: { changes } }: Message, sources: Sour
   const arrived = ledger.entries.filter(
     (it) => it.impact === "own" && (isEntryOpen(it.state) || it.state.commit === rollout.key.commit),
   );
+  const nameApps = bundles.length === count ? nameAppsWithClusters : nameBundleApps;
   return {
-    ...(bundles.length === count ? nameAppsWithClusters : nameBundleApps)({ bundles, count, changes, ...filter }, sources),
+    ...nameApps({ bundles, count, changes, ...filter }, sources),
     ...(counts && { counts: { ready: counts.ready, total: counts.total } }),
     ...(arrived.length > 0 && arrived.every(changesNoBundle) && { isUnchanged: true }),
   };

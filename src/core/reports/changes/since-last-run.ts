@@ -77,9 +77,9 @@ function trackTouchedBundles(run: LastRun, { runs, rollout }: { runs: string; ro
   const byName = rollout.targetBundles?.byName;
   const names = new Set(touched);
   const applyKeepsResources = (it: BundleFacts) => {
-    const now = byName?.get(it.name);
-    const keepsResources = now?.facts.keepsResources;
-    return now?.isApplied === true && keepsResources !== it.keepsResources ? { ...it, keepsResources } : it;
+    const current = byName?.get(it.name);
+    const keepsResources = current?.facts.keepsResources;
+    return current?.isApplied === true && keepsResources !== it.keepsResources ? { ...it, keepsResources } : it;
   };
   return {
     previous,
@@ -112,13 +112,14 @@ function recordPartialRun(run: LastRun, { phase, key, targetBundles }: Rollout):
   return { ...run, beside: { commit: key.commit, bundles } };
 }
 
+/** Once Fleet has another commit, the bundles that `recordPartialRun` stored in `beside` count as part of the last run. */
 function mergePartialRun(run: LastRun, commit: string): LastRun {
-  const { beside, ...rest } = run;
-  if (beside === undefined || beside.commit === commit) return run;
-  const names = new Set(beside.bundles.map((it) => it.name));
+  const { beside: partialRun, ...rest } = run;
+  if (partialRun === undefined || partialRun.commit === commit) return run;
+  const names = new Set(partialRun.bundles.map((it) => it.name));
   return {
     ...rest,
-    bundles: applyBundleDiff(run.bundles, beside.bundles),
+    bundles: applyBundleDiff(run.bundles, partialRun.bundles),
     touched: run.touched?.filter((it) => !names.has(it)),
   };
 }

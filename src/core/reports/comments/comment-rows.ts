@@ -25,15 +25,10 @@ export function buildCommentRows(
 ): readonly CommentRow[] {
   const { number, impact, state: entryState } = pullRequest;
   const finishRow = (row: CommentRow | null, rowStream: StreamState, copiedAs?: string): CommentRow[] => {
+    if (row === null) return [];
     const deployedAs = copiedAs ?? parseSubjectSourceName(rowStream.identity.subject);
-    return row === null
-      ? []
-      : [
-          addBoardLink(
-            markIfRemoved(narrowRowToPullRequest({ ...row, ...(deployedAs && { deployedAs }) }, rowStream, number)),
-            rowStream,
-          ),
-        ];
+    const narrowed = narrowRowToPullRequest({ ...row, ...(deployedAs && { deployedAs }) }, rowStream, number);
+    return [addBoardLink(markIfRemoved(narrowed), rowStream)];
   };
   const siblings = [...state.streamsByRepository.list(parseRepositoryKey(stream.repo))].filter((it) => sharesComment(it, stream));
   // Each push changes an open pull request, so only the newest commit of its branch counts.

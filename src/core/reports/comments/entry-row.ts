@@ -96,11 +96,9 @@ function toCauseDetail(cause: string): RowDetail {
 export function narrowRowToPullRequest(whole: CommentRow, stream: StreamState, number: number): CommentRow {
   const { rule, ledger } = stream;
   const entry = ledger.entries.find((it) => it.number === number);
-  const { changes, ...row } = applyEntryBundles(
-    applyEntryCause(applyEntryWait(addAppNames(whole, stream), stream, entry), entry),
-    ledger,
-    number,
-  );
+  const withWait = applyEntryWait(addAppNames(whole, stream), stream, entry);
+  const withCause = applyEntryCause(withWait, entry);
+  const { changes, ...row } = applyEntryBundles(withCause, ledger, number);
   const { state, isDrift, owners = [] } = row;
   if (!owners.includes(number) || entry?.state.status === "heldUp") return row;
   const isAnnounced = rule !== null && "announceFailures" in rule.config && rule.config.announceFailures === true;
@@ -166,15 +164,10 @@ function applyEntryBundles(whole: CommentRow, { entries }: Ledger, number: numbe
     (it) => it === entry || (it.introducedBy === entry.introducedBy && it.impact === "own" && sharesBundle(it, entry)),
   );
   // The entry's versions may never have run, if the entry ran only together with a later change of its bundles.
+  const isLaterChange = (it: Entry) => it.introducedBy !== entry.introducedBy && it.impact === "own" && sharesBundle(it, entry);
   const isOvertaken = entries
     .slice(entries.indexOf(entry))
-    .some(
-      (it) =>
-        it.introducedBy !== entry.introducedBy &&
-        it.impact === "own" &&
-        it.state.commit === entry.state.commit &&
-        sharesBundle(it, entry),
-    );
+    .some((it) => it.state.commit === entry.state.commit && isLaterChange(it));
   return { ...row, owners: together.map((it) => it.number), changes: isOvertaken ? undefined : entry.details.changes };
 }
 

@@ -117,15 +117,17 @@ function getNoChangesStatus(isSkipped: boolean): OwnStatus {
 
 /** What the journal records for a commit that got this status. */
 export function toShownState({ state, isRolledBack }: OwnStatus): SeenCommit["shows"] {
-  return isRolledBack === true ? "rolledBack" : state === "pending" ? "pending" : "ended";
+  if (isRolledBack === true) return "rolledBack";
+  return state === "pending" ? "pending" : "ended";
 }
 
 /** True if Fleet's commit has an outcome of its own, and does not show it yet. */
 export function isAppOutcomeDue(sources: Sources): boolean {
-  const seenCommit = hasAppScope(sources.rule) && !sources.rollout.confirming ? sources.journal.commits.at(-1) : undefined;
-  if (seenCommit === undefined || !(isCommitOpen(seenCommit) || (seenCommit.shows === "" && sources.rule.unchanged !== "skip")))
-    return false;
-  return (getCommitStatus(seenCommit.commit, sources)?.state ?? "pending") !== "pending";
+  const { rule, rollout, journal } = sources;
+  const seenCommit = journal.commits.at(-1);
+  if (!hasAppScope(rule) || rollout.confirming || seenCommit === undefined) return false;
+  const needsOutcome = isCommitOpen(seenCommit) || (seenCommit.shows === "" && rule.unchanged !== "skip");
+  return needsOutcome && (getCommitStatus(seenCommit.commit, sources)?.state ?? "pending") !== "pending";
 }
 
 /** With `scope: apps`, keeps only the results of commits whose status needs a write. No commit shares the outcome of other apps. */

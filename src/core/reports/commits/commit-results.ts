@@ -86,9 +86,9 @@ function mayReplaceOutcome(result: CommitResult["result"], seenCommit: SeenCommi
  * The result of a replaced commit. It depends on the running commit and on Fleet's current commit. null: the mark stays as it is.
  * Of two diverged commits, the one that ran before the other came is the older one.
  *
- * | the commit                                                    | its result                           |
+ * | the commit                                                    | its result                         |
  * |---------------------------------------------------------------|------------------------------------|
- * | shows that its lines did not run (`correctResultsByLedger`)             | unchanged                          |
+ * | shows that its lines did not run (`correctResultsByLedger`)   | unchanged                          |
  * | shows its own failure, and is in the running commit           | unchanged                          |
  * | is in the running commit, which is also the current one       | deployed with it                   |
  * | came in with the running commit, which has failed since       | failed with it                     |

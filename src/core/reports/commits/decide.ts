@@ -4,13 +4,12 @@ import { admitCommit } from "../../git/admit.ts";
 import { limits } from "../../limits.ts";
 import { evaluateRuleFilter, mayAcceptEvent, mayAcceptWithGitData } from "../../message/rule-filter.ts";
 import type { CommitResult, Message } from "../../message/message.ts";
-import { getPendingFromMs } from "../../message/status/pending-from.ts";
 import { isCreatedSince, isMutedFor, type Rule, hasAppScope } from "../../notification/rule.ts";
 import type { Rollout } from "../../verdict/rollout.ts";
 import { isSkippedAsUnchanged } from "../changes/commit-change.ts";
-import { selectFailureFocus, getNextFailureDueMs } from "../changes/failure-focus.ts";
+import { selectFailureFocus } from "../changes/failure-focus.ts";
 import type { LedgerSyncResult } from "../changes/sync-ledger.ts";
-import { listsPullRequests, hasLedgerUpdates } from "../changes/pull-request-updates.ts";
+import { listsPullRequests } from "../changes/pull-request-updates.ts";
 import { canListPullRequests } from "../changes/pull-request-rules.ts";
 import { correctResultsByLedger } from "../changes/ledger-results.ts";
 import { buildBaseMessage, addGitDetails } from "./build-message.ts";
@@ -19,11 +18,11 @@ import type { GraphWithDeadline } from "../git-deadline.ts";
 import type { CommitGraph } from "../../state/commit-graph.ts";
 import { selectNextEvent, getResendEvent } from "./next-event.ts";
 import { getDestinationTraits } from "../../destination/traits.ts";
-import { isCurrentExceptCauses, getHistoryResendEvent, addHistoryDetails } from "./history-details.ts";
+import { getHistoryResendEvent, addHistoryDetails } from "./history-details.ts";
 import { isAlreadySettled } from "../../delivery/stream/event-meaning.ts";
 import { computeShownText } from "../../delivery/stream/shown-text.ts";
 import { predictReceived, hasUnreportedCause, isOnlyReworded } from "../../delivery/stream/received.ts";
-import { filterResultsByApp, isAppOutcomeDue } from "./app-statuses.ts";
+import { filterResultsByApp } from "./app-statuses.ts";
 import { createCommitOrder, detectRollback } from "./rollback.ts";
 import { listPossiblePositions } from "../../delivery/stream/receiver-position.ts";
 import { applyRunningUnreported } from "./running-unreported.ts";
@@ -31,18 +30,7 @@ import type { MessageParams, ReportContext } from "../context.ts";
 import type { Journal } from "../../delivery/stream/journal.ts";
 import { excludeAppliedFromBlame } from "../changes/unapplied.ts";
 import { unknownCommit } from "../../verdict/empty-values.ts";
-
-/**
- * Pending updates pause for at least this fraction of the rollout's age. A year then costs about 600 of a commit's 1,000
- * statuses.
- */
-const pendingUpdateRatio = 0.02;
-/** Comments and deployments are updated less often. */
-const slowUpdateMs = 300_000;
-/** The pause for each comment that an update edits: 100 edits an hour, of the 500 that GitHub allows. */
-const commentUpdateMs = 36_000;
-/** Pauses grow with the rollout's age: failing on more and more clusters for a day costs about thirty edits. */
-const slowUpdateRatio = 0.2;
+import { getEarliestSendMs, getEarliestUpdateMs } from "./send-times.ts";
 
 /**
  * The decision about a rollout in one stream. execute-decision.ts acts on it.
@@ -111,17 +99,11 @@ export function decideReport(
   if (admission.kind === "unconfirmed") return admission;
   const rollback = detectRollback(received, { ...admission, commit }, { relation });
   if (rollback === null) return { kind: "awaitGit", wakeAtMs: graph.deadlineMs };
+
   const focus = selectFailureFocus({ rule, rollout, ledger, received });
   const newEvent = selectNextEvent({ stream, received, rule, rollout, journal, ledger, focus }, rollback, now);
-  const isReady = rollout.phase === "ready";
-  const all = marksCommits
-    ? excludeAppliedFromBlame(collectResultsToReport(journal, { isReady }, graph), { journal, rollout })
-    : [];
-  // Mark no other commit as failed yet: the commit that the clusters run may soon count as deployed.
-  const due = rollout.previous?.hasSettled === false ? all.filter(({ result }) => result !== "failed") : all;
   const omitsPullRequests = others.pullRequestsPending === true;
-  const proven = omitsPullRequests ? due.filter((it) => !isSuccess(it) || hasRunItself(it, journal)) : due;
-  const commitResults = filterResultsByApp(proven, { rule, rollout, journal, ledger });
+  const commitResults = marksCommits ? selectCommitResults({ rule, rollout, journal, ledger }, graph, { omitsPullRequests }) : [];
   const event =
     newEvent ??
     (keepsRollouts
@@ -129,6 +111,7 @@ export function decideReport(
       : getResendEvent(positions, { rule, rollout, commitResults }));
   if (event === null) return sendNothing("upToDate");
   if (!mayAcceptEvent(rule, { type: event })) return sendNothing("filteredOut");
+
   const isRestated = newEvent === null;
   const params: MessageParams = {
     stream,
@@ -150,6 +133,21 @@ export function decideReport(
   const awaitsLedger =
     isBehind && !omitsPullRequests && (listsPullRequests(params) || mayBeUnrelated(params) || commitResults.some(isSuccess));
   return decideMessage(params, { graph: details ?? graph, awaitsLedger }, now);
+}
+
+/** The results of replaced commits that can be reported now. */
+function selectCommitResults(
+  sources: Pick<MessageParams, "rule" | "rollout" | "journal" | "ledger">,
+  graph: CommitGraph,
+  { omitsPullRequests }: { omitsPullRequests: boolean },
+): readonly CommitResult[] {
+  const { rollout, journal } = sources;
+  const changed = collectResultsToReport(journal, { isReady: rollout.phase === "ready" }, graph);
+  const all = excludeAppliedFromBlame(changed, sources);
+  // Mark no other commit as failed yet: the commit that the clusters run may soon count as deployed.
+  const due = rollout.previous?.hasSettled === false ? all.filter(({ result }) => result !== "failed") : all;
+  const proven = omitsPullRequests ? due.filter((it) => !isSuccess(it) || hasRunItself(it, journal)) : due;
+  return filterResultsByApp(proven, sources);
 }
 
 /** In a new or blocked GitRepo, only the ledger can show whether the commit affects it. */
@@ -190,7 +188,7 @@ function decideMessage(
   { graph, awaitsLedger }: { graph: CommitGraph; awaitsLedger: boolean },
   now: number,
 ): ReportDecision {
-  const { stream, received, rule, rollout } = params;
+  const { rule } = params;
   const base = buildBaseMessage(params, now);
   if (!mayAcceptWithGitData(rule, base)) return sendNothing("filteredOut");
   if (awaitsLedger) return awaitDetails;
@@ -206,20 +204,8 @@ function decideMessage(
   if (filterResult.kind === "no") return sendNothing("filteredOut");
   const textDecision = params.isRestated && params.commitResults.length === 0 ? decideByText(params, message) : null;
   if (textDecision !== null) return textDecision;
-  // A destination that has shown nothing of this rollout yet uses the shorter pauses of a status.
-  const {
-    pauseMs,
-    ageRatio,
-    perPullRequestMs,
-    perBundleMs = 0,
-  }: Pauses = hasUnreportedCause(received, rollout)
-    ? newCausePauses
-    : textUpdatePauses[received.shownText === "" ? "closely" : getDestinationTraits(rule.config.type).followsText];
-  const pullRequestsMs = message.pullRequests.length * perPullRequestMs;
-  const bundlesMs = Math.min((rollout.bundles - 1) * perBundleMs, limits.pendingUpdateMs);
-  const earliestMs = stream.lastSentMs + Math.max(pauseMs, bundlesMs, (now - rollout.startedMs) * ageRatio, pullRequestsMs);
-  if (params.isRestated && earliestMs > now) return sendNothing("tooSoon", earliestMs);
-  return { kind: "send", message };
+  const updateMs = params.isRestated ? getEarliestUpdateMs(params, message, now) : now;
+  return updateMs > now ? sendNothing("tooSoon", updateMs) : { kind: "send", message };
 }
 
 /** The decision about a message that can only change the text at the receiver; null if it does. */
@@ -230,39 +216,4 @@ function decideByText({ stream, received, rule, rollout }: MessageParams, messag
   const text = computeShownText(rule.config.type, message);
   if (isOnlyReworded(received, text) && !hasUnreportedCause(received, rollout)) return { kind: "reworded", text };
   return text === received.shownText ? sendNothing("upToDate") : null;
-}
-
-/**
- * The pause before a text update is the longest of: `pauseMs`, a fraction of the rollout's age, and a time for each pull request
- * or bundle.
- */
-interface Pauses {
-  readonly pauseMs: number;
-  readonly ageRatio: number;
-  readonly perPullRequestMs: number;
-  readonly perBundleMs?: number;
-}
-
-const newCausePauses: Pauses = { pauseMs: 0, ageRatio: pendingUpdateRatio, perPullRequestMs: 0 };
-
-const textUpdatePauses = {
-  closely: { pauseMs: limits.pendingUpdateMs, ageRatio: pendingUpdateRatio, perPullRequestMs: 0 },
-  loosely: { pauseMs: slowUpdateMs, ageRatio: slowUpdateRatio, perPullRequestMs: commentUpdateMs },
-  rarely: { pauseMs: 0, ageRatio: 0, perPullRequestMs: 0, perBundleMs: 50 },
-  never: { pauseMs: Infinity, ageRatio: 0, perPullRequestMs: 0 },
-} as const;
-
-/**
- * The earliest time to show a commit as pending, to report an additional failure, or to give a history another cause. Any other
- * message is due immediately.
- */
-function getEarliestSendMs(params: MessageParams, now: number): number {
-  const { event, rule, rollout, rolledBackFrom, focus, stream, received } = params;
-  if (focus?.isAdditional === true && received.acknowledged?.commit === rollout.key.commit)
-    return getNextFailureDueMs({ stream, rule }, focus);
-  const { marksCommits, keepsRollouts } = getDestinationTraits(rule.config.type);
-  // The clusters and the cause of a crash loop can change all the time.
-  if (keepsRollouts && params.isRestated && isCurrentExceptCauses(params)) return stream.lastSentMs + limits.pendingUpdateMs;
-  if (event !== "GitRepoDeploying" || !(marksCommits || keepsRollouts) || rolledBackFrom !== "") return now;
-  return hasAppScope(rule) && (hasLedgerUpdates(params) || isAppOutcomeDue(params)) ? now : getPendingFromMs(rollout);
 }

@@ -101,6 +101,7 @@ export function getHistoryResendEvent(input: HistoryInput): EventType | null {
 export function isCurrentExceptCauses(input: HistoryInput): boolean {
   const { received, journal, gate, rollout, ledger, eachCluster, pullRequestsPending } = input;
   // Clusters arrive one by one during a rollout, and flap during a crash loop. Neither may cost a write each time.
+  // So an earlier phase compares fewer of the hashes from `hashPlacement`.
   const compared = { deploying: 1, failed: 2, ready: 3 }[rollout.phase];
   const gitRepo = { ...rollout.gitRepo, app: getGitRepoApp(rollout.gitRepo) };
   const placement = hashPlacement(gitRepo, compared > 1 ? listClusters({ rollout, eachCluster }) : []).slice(0, compared);

@@ -96,7 +96,8 @@ function getClosingResults({ stream, reason, graph }: Required<OrphanOptions>): 
       const result = getReplacedCommitResult({ commit, ...seenCommit }, journal, graph.relation);
       if (result === "unknownYet") return { commit, result };
       const hasRun = result === "deployed" || result === "ran";
-      return { commit, result: !hasRun ? "removed" : deactivates ? "gone" : "ran" };
+      if (!hasRun) return { commit, result: "removed" };
+      return { commit, result: deactivates ? "gone" : "ran" };
     },
   );
   // A per-app status may be pending on a commit that Fleet skipped, which is not in the journal.
@@ -183,8 +184,8 @@ function getExpiryMs(stream: StreamState): number {
 }
 
 /**
- * True if the GitRepo and the rule still exist, which bounds the number of such streams. They may resume; send-result.ts abandons their
- * old messages.
+ * True if the GitRepo and the rule still exist, which bounds the number of such streams. They may resume; send-result.ts
+ * abandons their old messages.
  */
 function isKept({ orphanedFor, identity }: StreamState): boolean {
   return orphanedFor === "muted" || orphanedFor === "suspended" || (orphanedFor === "vacant" && identity.subject === "");
@@ -207,8 +208,10 @@ function isStillReporting(stream: StreamState): boolean {
 
 function abandon(stream: StreamState): DeliveryEffect[] {
   const { key, rule, queue, destinationType, lastError: reason } = stream;
+  if (rule === null) return [];
   // Nothing is lost if there is no mark to close, or if the messages were not tried because their rule is suspended.
-  if (rule === null || (getDestinationTraits(destinationType).marksCommits ? wasAlwaysDenied(stream) : rule.suspended)) return [];
+  const isNothingLost = getDestinationTraits(destinationType).marksCommits ? wasAlwaysDenied(stream) : rule.suspended;
+  if (isNothingLost) return [];
   return queue.map((message) => ({ kind: "note", note: { kind: "abandoned", stream: key, message, rule, reason } }));
 }
 

@@ -76,12 +76,8 @@ export function reconcileGate(state: DeliveryState, input: GateInput, now: numbe
   const check = isConfirmed ? input : { ...input, rollout: withUnknownCommit(rollout) };
   const updated = updateGate(before, check, now);
   const gate = isConfirmed ? trackCommit({ ...input, stream, gate: updated }) : updated;
-  if (
-    before === undefined ||
-    stream.rolloutMemory !== memory ||
-    computeGateSaveKey(before, rule) !== computeGateSaveKey(gate, rule)
-  )
-    markUnsaved(state, stream, { isUrgent: false, now });
+  const isGateChanged = before === undefined || computeGateSaveKey(before, rule) !== computeGateSaveKey(gate, rule);
+  if (isGateChanged || stream.rolloutMemory !== memory) markUnsaved(state, stream, { isUrgent: false, now });
   recordGate(stream, gate);
   recordRolloutMemory(stream, memory);
   const result = isConfirmed ? queueStatus(state, { ...input, stream, gate }, now) : holdMessages(state, { stream, rule }, now);

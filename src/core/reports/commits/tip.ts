@@ -39,7 +39,8 @@ export function listUnsettledCommits(
   relation: CommitGraph["relation"],
 ): readonly SeenCommit[] {
   const others = commits.slice(0, -1);
-  const [tip, current] = [commits.findLast((it) => it.isTip === true), commits.at(-1)];
+  const tip = commits.findLast((it) => it.isTip === true);
+  const current = commits.at(-1);
   if (tip === undefined || current === undefined || runs === "") return others;
   const isOffTip = (commit: string) => !["same", "ahead", "unknownYet"].includes(relation(tip.commit, commit));
   if ([current.commit, runs].some(isOffTip)) return others;

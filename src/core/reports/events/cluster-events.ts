@@ -46,7 +46,7 @@ interface ClusterReportContext {
    * By `getWatchKey`: the destinations that have watched clusters before this check, and the offline events that they have
    * received.
    */
-  readonly seen: () => ReadonlyMap<string, readonly StreamState[]>;
+  readonly watchStreams: () => ReadonlyMap<string, readonly StreamState[]>;
   readonly getApps: (cluster: ClusterRecord) => ClusterApps;
   /** The clusters of one workspace, and those of them that have missed check-ins or have a stream. */
   readonly statuses: readonly ClusterLiveness[];
@@ -58,10 +58,12 @@ interface ClusterReportContext {
  * ClusterNotification covers all. Each receiver gets the clusters whose apps it reports (`selectAppsToName`).
  */
 export function reportClusters(state: CoreState, { workspaces, departures }: ClusterCheck, now: number): DeliveryEffect[] {
-  const [open, find, found] = [new Set<string>(), createClusterAppFinder(state, now), new Map<ClusterRecord, ClusterApps>()];
+  const open = new Set<string>();
+  const findApps = createClusterAppFinder(state, now);
+  const appsCache = new Map<ClusterRecord, ClusterApps>();
   const getApps = (cluster: ClusterRecord) => {
-    const apps = found.get(cluster) ?? routeApps(state, { cluster, apps: find(cluster) }, now);
-    found.set(cluster, apps);
+    const apps = appsCache.get(cluster) ?? routeApps(state, { cluster, apps: findApps(cluster) }, now);
+    appsCache.set(cluster, apps);
     return apps;
   };
   const effects = departures.flatMap((it) => reportDeparture(state, it, now));
@@ -69,24 +71,24 @@ export function reportClusters(state: CoreState, { workspaces, departures }: Clu
     (it) => isClusterStream(it.identity) && !isCleanupStream(it.identity),
   );
   const withStream = new Set(streams.map((it) => parseClusterSubject(it.identity).name));
-  let grouped: ReturnType<ClusterReportContext["seen"]> | undefined;
-  const seen = () => (grouped ??= groupWatchStreams(streams));
+  let grouped: ReturnType<ClusterReportContext["watchStreams"]> | undefined;
+  const watchStreams = () => (grouped ??= groupWatchStreams(streams));
   for (const [namespace, statuses] of workspaces) {
     const affected = statuses.filter((it) => it.state !== "heard" || withStream.has(it.cluster.name));
     for (const receivers of listActiveReceivers(state, namespace))
-      effects.push(...reportToDestination(state, { open, seen, getApps, statuses, affected, receivers }, now));
+      effects.push(...reportToDestination(state, { open, watchStreams, getApps, statuses, affected, receivers }, now));
   }
   return [...effects, ...orphanClusterStreams(state, { open, workspaces }, now)];
 }
 
 function groupWatchStreams(streams: readonly StreamState[]): ReadonlyMap<string, readonly StreamState[]> {
-  const seen = streams.filter(
+  const watchStreams = streams.filter(
     (it) => parseClusterSubject(it.identity).name === "" || it.acknowledged?.event === "ClusterOffline",
   );
-  return Map.groupBy(seen, ({ identity }) => getWatchKey(identity, parseClusterSubject(identity).name));
+  return Map.groupBy(watchStreams, ({ identity }) => getWatchKey(identity, parseClusterSubject(identity).name));
 }
 
-/** The same for all receivers of a destination. */
+/** The key is the same for all receivers of a destination. */
 function getWatchKey({ notification, destination, gitRepoNamespace }: StreamIdentity, clusterName = ""): string {
   return [notification.name, destination, gitRepoNamespace, clusterName].join("/");
 }
@@ -137,7 +139,7 @@ function reportToDestination(
   context: ClusterReportContext & Pick<ReceiversAndCluster, "receivers">,
   now: number,
 ): DeliveryEffect[] {
-  const { receivers, statuses, affected, open, seen, getApps } = context;
+  const { receivers, statuses, affected, open, watchStreams, getApps } = context;
   const newReceivers = new Set(receivers.filter((receiver) => !recordWatching(state, { ...context, receiver }, now)));
   const allowed = new Map<string, ReadonlySet<ClusterLiveness>>();
   const isAllowed = (status: ClusterLiveness, { targets: own, hasPresetEvents }: Rule) => {
@@ -151,7 +153,7 @@ function reportToDestination(
     const { cluster } = status;
     for (const { receiver, rule, identity } of listClusterStreams(state, { receivers, cluster }, now)) {
       const existing = state.delivery.streams.get(toStreamKey(identity));
-      const isFirstCheck = newReceivers.has(receiver) && !isUndelivered(seen(), { identity, rule, cluster });
+      const isFirstCheck = newReceivers.has(receiver) && !isUndelivered(watchStreams(), { identity, rule, cluster });
       const isOffline =
         (isOfflineForRule(rule, status) || (isFirstCheck && status.state === "unproven")) && !isAllowed(status, rule);
       if (existing === undefined && (!isOffline || count >= limits.eventStreamsMax)) continue;
@@ -177,11 +179,12 @@ function reportToDestination(
  * not delivered the event.
  */
 function isUndelivered(
-  seen: ReturnType<ClusterReportContext["seen"]>,
+  watchStreams: ReturnType<ClusterReportContext["watchStreams"]>,
   { identity, rule, cluster }: Omit<ReceiverStream, "receiver"> & { cluster: ClusterRecord },
 ): boolean {
   return (
-    seen.has(getWatchKey(identity)) && (seen.get(getWatchKey(identity, cluster.name)) ?? []).every((it) => needsToPage(it, rule))
+    watchStreams.has(getWatchKey(identity)) &&
+    (watchStreams.get(getWatchKey(identity, cluster.name)) ?? []).every((it) => needsToPage(it, rule))
   );
 }
 
@@ -220,7 +223,8 @@ function recordWatching(
   { receiver, statuses, open }: ClusterReportContext & Pick<ReceiverStream, "receiver">,
   now: number,
 ): boolean {
-  const [[rule], [{ cluster }]] = [receiver.rules as [Rule], statuses as [ClusterLiveness]];
+  const [rule] = receiver.rules as [Rule];
+  const [{ cluster }] = statuses as [ClusterLiveness];
   const identity = buildWatchIdentity(rule, cluster.namespace, receiver.override);
   open.add(toStreamKey(identity));
   const wasWatching = state.delivery.streams.has(toStreamKey(identity));

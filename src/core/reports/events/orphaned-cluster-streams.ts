@@ -71,8 +71,9 @@ function reportWithoutRule(state: CoreState, { stream, status }: { stream: Strea
   if (isActive) setOrphanRule(stream, rule);
   // A muted stream is kept as long as its cluster exists, and does not keep a shared alert open.
   const isMuted = current?.suspended === true || (isActive && isReportedOffline(stream));
-  const reason = isActive && isResolveMessage(stream.queue.at(-1)) ? "vacant" : isMuted ? "muted" : "unreported";
-  orphanStream(state.delivery, { stream, reason }, now);
+  const sendsResolve = isActive && isResolveMessage(stream.queue.at(-1));
+  const idleReason = isMuted ? "muted" : "unreported";
+  orphanStream(state.delivery, { stream, reason: sendsResolve ? "vacant" : idleReason }, now);
   return effects;
 }
 

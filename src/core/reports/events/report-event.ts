@@ -177,12 +177,11 @@ function isReported(stream: StreamState, { rule, message }: { rule: Rule; messag
     it.event === message.event && it.commit === message.commit;
   const last = stream.queue.at(-1);
   const isQueued = last !== undefined && last.gitRepo.uid === message.gitRepo.uid && isSameEvent(getFinalPosition(last));
+  if (last !== undefined && rule.order === "every") return isQueued;
   // Under `latest` an equal queued message stays: the acknowledged position may belong to a previous GitRepo of that name.
-  if (last !== undefined && (isQueued || rule.order === "every")) return isQueued && rule.order === "every";
-  return (
-    stream.acknowledged !== null &&
-    (rule.order === "every" ? listPossiblePositions(stream).slice(-1) : listPossiblePositions(stream)).every(isSameEvent)
-  );
+  if (isQueued || stream.acknowledged === null) return false;
+  const positions = listPossiblePositions(stream);
+  return (rule.order === "every" ? positions.slice(-1) : positions).every(isSameEvent);
 }
 
 /** Withdraws messages that are no longer true, and closes the stream if nothing is left to send or to keep. */

@@ -43,7 +43,8 @@ export function listSourceActions(state: CoreState, context: RuleWithStreams, no
 function decideSourceAction(state: CoreState, application: Application, now: number): SubjectAction {
   const { rule, rollout, source, bundles } = application;
   const { uid, namespace } = rollout.gitRepo;
-  const [subject, label] = [toSourceSubject(source), getSourceLabel(source)];
+  const subject = toSourceSubject(source);
+  const label = getSourceLabel(source);
   const hold = (problem = ""): SubjectAction => {
     if (problem !== "") addLabelProblem(state, { ...application, label }, problem);
     return { subject, kind: "hold" };
