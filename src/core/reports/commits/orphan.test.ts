@@ -70,11 +70,11 @@ test("a deleted GitRepo's pending commit is closed once history shows whether th
   const { notification, destination, target } = sampleRule("commitStatus");
   const gitRepo = { gitRepoNamespace: "fleet-default", gitRepoName: "shop" };
   const stream = openStream(state, { notification, destination, target, ...gitRepo, subject: "" });
-  const turns = [
+  const commits = [
     { commit: "b", outcome: "open", shows: "waiting" },
     { commit: "c", outcome: "ran", shows: "" },
   ] as const;
-  Object.assign(stream, { destinationType: "commitStatus", journal: { turns, runs: "c", attempt: "", readyMs: 0 } });
+  Object.assign(stream, { destinationType: "commitStatus", journal: { commits, runs: "c", attempt: "", readyMs: 0 } });
   orphanStream(state, { stream, reason: "removed", graph: { relation: () => "unknownYet", ...withoutLandings } }, 1);
   sweepOrphans(state, () => false, limits.giveUpMs);
   expect(state.streams.size).toBe(1);
