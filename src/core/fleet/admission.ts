@@ -1,5 +1,6 @@
 import { isCrossNamespace, newDeploymentRemoval } from "./cluster-namespaces.ts";
-import type { BundleDeploymentRecord, FleetRecord, RecordChange } from "./record.ts";
+import type { FleetRecord, RecordChange } from "./record.ts";
+import type { BundleDeploymentRecord } from "./bundle-record.ts";
 
 /** The counts that decide whether the cross-namespace BundleDeployments of one Bundle are admitted. */
 interface BundleCounts {

@@ -1,7 +1,8 @@
 import { hash } from "node:crypto";
 import { isPlatformNamespace } from "./platform-namespace.ts";
 import { getClusterKey, toObjectKey } from "./record-key.ts";
-import type { BundleDeploymentRecord, ClusterRecord, FleetRecord, RecordChange } from "./record.ts";
+import type { ClusterRecord, FleetRecord, RecordChange } from "./record.ts";
+import type { BundleDeploymentRecord } from "./bundle-record.ts";
 
 const namespaceMax = 63;
 /** Fleet hashes only a prefix of a cluster's key. */

@@ -1,6 +1,13 @@
-import { type ErrorSource, noError, readError } from "./errors/read-error.ts";
+import { type ErrorSource, type ErrorText, noError, readError } from "./errors/read-error.ts";
 import { type RawObject, toArray, toName, toObject, parseTimeMs } from "./raw-value.ts";
-import type { ConditionRecord } from "./record.ts";
+
+/** One entry of `status.conditions`; `status` is "True", "False" or "Unknown" (an absent condition has no entry). */
+export interface ConditionRecord {
+  readonly status: string;
+  readonly reason: string;
+  /** Untrusted text. */
+  readonly message: ErrorText;
+}
 
 // Most conditions have no reason and no message. 25,000 BundleDeployments share these three objects instead of holding 100,000.
 const sharedConditions: Readonly<Record<string, ConditionRecord>> = {

@@ -1,41 +1,16 @@
 import { CrossNamespaceAdmission } from "./admission.ts";
 import { ChangeLog } from "./change-log.ts";
-import { mergeEarlierCheckins } from "./checkins.ts";
 import { ClusterNamespaceFilter } from "./cluster-namespaces.ts";
-import { type EndedJobs, JobIndex } from "./job-index.ts";
-import { matchesLabels } from "./label-selector.ts";
-import { isPlatformNamespace } from "./platform-namespace.ts";
-import type {
-  BundleDeploymentRecord,
-  BundleRecord,
-  DeploymentLocation,
-  ClusterGroupRecord,
-  ClusterRecord,
-  FleetRecord,
-  GitRepoRecord,
-  JobRecord,
-  RecordChange,
-} from "./record.ts";
+import { JobIndex } from "./job-index.ts";
+import type { ClusterRecord, FleetRecord, GitRepoRecord, RecordChange } from "./record.ts";
+import type { BundleDeploymentRecord, BundleRecord } from "./bundle-record.ts";
 import { toObjectKey, getIndexKey } from "./record-key.ts";
 import { isSameRecord } from "./same-record.ts";
 import { StringPool } from "./string-pool.ts";
+import { ClusterIndex } from "./cluster-index.ts";
+import type { GitRepoView } from "./git-repo-view.ts";
 
-/** Everything about one GitRepo. The collections are live: read them before the next `apply`, and don't keep them. */
-export interface GitRepoView {
-  readonly gitRepo: GitRepoRecord;
-  /** The Jobs that the GitRepo owns, by uid. */
-  readonly jobs: ReadonlyMap<string, JobRecord>;
-  readonly endedJobs: EndedJobs;
-  /** By uid. */
-  readonly bundles: ReadonlyMap<string, BundleRecord>;
-  readonly bundleDeployments: ReadonlyMap<string, BundleDeploymentRecord>;
-  /** Logs the uid of each Bundle and BundleDeployment that was added, changed or deleted. */
-  readonly changes: Pick<ChangeLog, "version" | "getChangesSince">;
-  /** The cluster of a BundleDeployment; null if it is not known (yet). */
-  getCluster(deployment: DeploymentLocation): ClusterRecord | null;
-  /** The clusters that the GitRepo could target: all in the platform's namespaces and in `listTargetedNamespaces`. */
-  clusters(): Iterable<ClusterRecord>;
-}
+export { type GitRepoView } from "./git-repo-view.ts"; // MOVED
 
 /** The objects under a GitRepo's name: Fleet links Bundles and BundleDeployments to it by namespace and name, not by uid. */
 interface GitRepoObjects {
@@ -53,19 +28,13 @@ interface GitRepoObjects {
 export class Inventory {
   readonly #records = new Map<string, FleetRecord>();
   /** By `namespace/name` of the GitRepo. */
-  readonly #scopes = new Map<string, GitRepoObjects>();
+  readonly #byGitRepo = new Map<string, GitRepoObjects>();
   readonly #jobs = new JobIndex();
   readonly #clusterNamespaces = new ClusterNamespaceFilter();
   readonly #admission = new CrossNamespaceAdmission();
-  /** By namespace, then by name. A joined key would have to be built and hashed for the look-up of every BundleDeployment. */
-  readonly #clusters = new Map<string, Map<string, ClusterRecord>>();
-  /** By namespace, then by uid. */
-  readonly #clusterGroups = new Map<string, Map<string, ClusterGroupRecord>>();
-  #clusterGroupsVersion = 0;
-  /** `namespace/name` of a cluster → scopes → how many BundleDeployments of the scope are on it. */
-  readonly #scopesOnCluster = new Map<string, Map<string, number>>();
+  readonly #clusters = new ClusterIndex();
   readonly #pool = new StringPool();
-  #scopesCreated = 0;
+  #changeLogCount = 0;
 
   /** Applies one change and returns the uids of the affected GitRepos, which must be evaluated again. */
   apply(change: RecordChange): ReadonlySet<string> {
@@ -86,67 +55,58 @@ export class Inventory {
     if (change.kind === "put" && before !== undefined && isSameRecord(before, change.record)) return;
     const isUpdate = change.kind === "put" && before !== undefined && getIndexKey(before) === getIndexKey(change.record);
     if (before !== undefined && !isUpdate) this.#remove(before, affected);
-    if (change.kind === "put") this.#put(this.#pool.internRecord(change.record, before), { isUpdate, touched: affected });
+    if (change.kind === "put") this.#put(this.#pool.internRecord(change.record, before), { isUpdate, affected });
   }
 
   /** null if no GitRepo has that uid (any more). */
   view(gitRepoUid: string): GitRepoView | null {
     const gitRepo = this.#records.get(gitRepoUid);
     if (gitRepo?.kind !== "GitRepo") return null;
-    const scope = this.#scopes.get(toObjectKey(gitRepo.namespace, gitRepo.name));
-    if (scope === undefined || scope.gitRepo?.uid !== gitRepoUid) return null;
+    const objects = this.#byGitRepo.get(toObjectKey(gitRepo.namespace, gitRepo.name));
+    if (objects === undefined || objects.gitRepo?.uid !== gitRepoUid) return null;
     const { present, ended } = this.#jobs.get(gitRepo.namespace, gitRepoUid);
     let namespaces: ReadonlySet<string> | undefined;
     return {
       gitRepo,
       jobs: present,
       endedJobs: ended,
-      bundles: scope.bundles,
-      bundleDeployments: scope.bundleDeployments,
-      changes: scope.changes,
+      bundles: objects.bundles,
+      bundleDeployments: objects.bundleDeployments,
+      changes: objects.changes,
       getCluster: (deployment) => this.cluster(deployment.clusterNamespace, deployment.clusterName),
-      clusters: () => this.#listClustersIn((namespaces ??= listTargetedNamespaces(scope))),
+      clusters: () => this.#clusters.listTargetable((namespaces ??= listTargetedNamespaces(objects))),
     };
   }
 
   /** The GitRepo that has this name now; null if there is none. */
   gitRepo(namespace: string, name: string): GitRepoRecord | null {
-    return this.#scopes.get(toObjectKey(namespace, name))?.gitRepo ?? null;
+    return this.#byGitRepo.get(toObjectKey(namespace, name))?.gitRepo ?? null;
   }
 
   *gitRepos(): Generator<GitRepoRecord> {
-    for (const { gitRepo } of this.#scopes.values()) if (gitRepo !== null) yield gitRepo;
+    for (const { gitRepo } of this.#byGitRepo.values()) if (gitRepo !== null) yield gitRepo;
   }
 
   /** null if the Cluster is not known (yet, or any more). */
   cluster(namespace: string, name: string): ClusterRecord | null {
-    return this.#clusters.get(namespace)?.get(name) ?? null;
+    return this.#clusters.get(namespace, name);
   }
 
-  *clusters(): Generator<ClusterRecord> {
-    for (const byName of this.#clusters.values()) yield* byName.values();
-  }
-
-  *#listClustersIn(namespaces: ReadonlySet<string>): Generator<ClusterRecord> {
-    for (const [namespace, byName] of this.#clusters)
-      if (namespaces.has(namespace) || isPlatformNamespace(namespace)) yield* byName.values();
+  clusters(): Generator<ClusterRecord> {
+    return this.#clusters.list();
   }
 
   /** Changes whenever a ClusterGroup is added, is removed or gets another selector. */
   get clusterGroupsVersion(): number {
-    return this.#clusterGroupsVersion;
+    return this.#clusters.groupsVersion;
   }
 
-  /** Names of the ClusterGroups that the cluster is in: those of its namespace that select its labels, as in Fleet. */
-  getClusterGroups({ namespace, labels }: ClusterRecord): ReadonlySet<string> {
-    const names = new Set<string>();
-    for (const { name, selector } of this.#clusterGroups.get(namespace)?.values() ?? []) {
-      if (selector !== null && matchesLabels(selector, labels)) names.add(name);
-    }
-    return names;
+  /** Names of the ClusterGroups that the cluster is in. */
+  getClusterGroups(cluster: ClusterRecord): ReadonlySet<string> {
+    return this.#clusters.getGroups(cluster);
   }
 
-  #put(record: FleetRecord, { isUpdate, touched: affected }: { isUpdate: boolean; touched: Set<string> }): void {
+  #put(record: FleetRecord, { isUpdate, affected }: { isUpdate: boolean; affected: Set<string> }): void {
     this.#records.set(record.uid, record);
     switch (record.kind) {
       case "GitRepo":
@@ -155,28 +115,23 @@ export class Inventory {
         affected.add(record.gitRepoUid);
         return this.#jobs.put(record);
       case "Bundle": {
-        const scope = this.#getOrCreateScope(toObjectKey(record.namespace, record.gitRepoName));
-        scope.bundles.set(record.uid, record);
-        return recordChange(scope, record.uid, affected);
+        const objects = this.#getOrCreateObjects(toObjectKey(record.namespace, record.gitRepoName));
+        objects.bundles.set(record.uid, record);
+        return recordChange(objects, record.uid, affected);
       }
       case "BundleDeployment": {
         const key = toObjectKey(record.bundleNamespace, record.gitRepoName);
-        const scope = this.#getOrCreateScope(key);
-        scope.bundleDeployments.set(record.uid, record);
-        if (!isUpdate) this.#countOnCluster(record, key, 1);
-        return recordChange(scope, record.uid, affected);
+        const objects = this.#getOrCreateObjects(key);
+        objects.bundleDeployments.set(record.uid, record);
+        if (!isUpdate) this.#clusters.countDeployment(record, key, 1);
+        return recordChange(objects, record.uid, affected);
       }
-      case "Cluster": {
-        const clusters = this.#clusters.get(record.namespace) ?? new Map<string, ClusterRecord>();
-        this.#clusters.set(record.namespace, clusters);
-        clusters.set(record.name, mergeEarlierCheckins(record, clusters.get(record.name) ?? null));
+      case "Cluster":
+        this.#clusters.put(record);
         return this.#addAffectedByCluster(record, affected);
-      }
-      case "ClusterGroup": {
-        const groups = this.#clusterGroups.get(record.namespace) ?? new Map<string, ClusterGroupRecord>();
-        this.#clusterGroups.set(record.namespace, groups.set(record.uid, record));
+      case "ClusterGroup":
+        this.#clusters.putGroup(record);
         return this.#addAffectedByGroups(record.namespace, affected);
-      }
     }
   }
 
@@ -192,62 +147,61 @@ export class Inventory {
         return;
       case "Bundle": {
         const key = toObjectKey(record.namespace, record.gitRepoName);
-        const scope = this.#getOrCreateScope(key);
-        scope.bundles.delete(record.uid);
-        recordChange(scope, record.uid, affected);
-        return this.#deleteScopeIfEmpty(key, scope);
+        const objects = this.#getOrCreateObjects(key);
+        objects.bundles.delete(record.uid);
+        recordChange(objects, record.uid, affected);
+        return this.#deleteIfEmpty(key, objects);
       }
       case "BundleDeployment": {
         const key = toObjectKey(record.bundleNamespace, record.gitRepoName);
-        const scope = this.#getOrCreateScope(key);
-        scope.bundleDeployments.delete(record.uid);
-        this.#countOnCluster(record, key, -1);
-        recordChange(scope, record.uid, affected);
-        return this.#deleteScopeIfEmpty(key, scope);
+        const objects = this.#getOrCreateObjects(key);
+        objects.bundleDeployments.delete(record.uid);
+        this.#clusters.countDeployment(record, key, -1);
+        recordChange(objects, record.uid, affected);
+        return this.#deleteIfEmpty(key, objects);
       }
-      case "Cluster": {
-        const clusters = this.#clusters.get(record.namespace);
-        // After a gap in the watch, a new Cluster of the same name may have arrived first.
-        if (clusters?.get(record.name)?.uid === record.uid) clusters.delete(record.name);
+      case "Cluster":
+        this.#clusters.remove(record);
         return this.#addAffectedByCluster(record, affected);
-      }
       case "ClusterGroup":
-        this.#clusterGroups.get(record.namespace)?.delete(record.uid);
+        this.#clusters.removeGroup(record);
         return this.#addAffectedByGroups(record.namespace, affected);
     }
   }
 
   #putGitRepo(record: GitRepoRecord, affected: Set<string>): void {
-    const scope = this.#getOrCreateScope(toObjectKey(record.namespace, record.name));
-    const current = scope.gitRepo;
+    const objects = this.#getOrCreateObjects(toObjectKey(record.namespace, record.name));
+    const current = objects.gitRepo;
     affected.add(record.uid);
     // After a gap in the watch, the old GitRepo's last state may arrive after a new GitRepo of the same name.
     if (current !== null && current.uid !== record.uid && current.creationMs > record.creationMs) return;
     if (current !== null) affected.add(current.uid);
-    scope.gitRepo = record;
+    objects.gitRepo = record;
   }
 
   #removeGitRepo(record: GitRepoRecord, affected: Set<string>): void {
     const key = toObjectKey(record.namespace, record.name);
-    const scope = this.#getOrCreateScope(key);
-    if (scope.gitRepo?.uid === record.uid) scope.gitRepo = null;
+    const objects = this.#getOrCreateObjects(key);
+    if (objects.gitRepo?.uid === record.uid) objects.gitRepo = null;
     affected.add(record.uid);
     this.#deleteOrphanedJobs(record.namespace, record.uid);
-    this.#deleteScopeIfEmpty(key, scope);
+    this.#deleteIfEmpty(key, objects);
   }
 
-  #getOrCreateScope(key: string): GitRepoObjects {
-    const existing = this.#scopes.get(key);
+  #getOrCreateObjects(key: string): GitRepoObjects {
+    const existing = this.#byGitRepo.get(key);
     if (existing !== undefined) return existing;
-    const changes = new ChangeLog(this.#scopesCreated * 2 ** 32);
-    this.#scopesCreated += 1;
-    const scope: GitRepoObjects = { gitRepo: null, bundles: new Map(), bundleDeployments: new Map(), changes };
-    this.#scopes.set(key, scope);
-    return scope;
+    // Each log gets its own range of versions, so a version of an earlier log is never valid in this one.
+    const changes = new ChangeLog(this.#changeLogCount * 2 ** 32);
+    this.#changeLogCount += 1;
+    const objects: GitRepoObjects = { gitRepo: null, bundles: new Map(), bundleDeployments: new Map(), changes };
+    this.#byGitRepo.set(key, objects);
+    return objects;
   }
 
-  #deleteScopeIfEmpty(key: string, scope: GitRepoObjects): void {
-    if (scope.gitRepo === null && scope.bundles.size === 0 && scope.bundleDeployments.size === 0) this.#scopes.delete(key);
+  #deleteIfEmpty(key: string, objects: GitRepoObjects): void {
+    if (objects.gitRepo === null && objects.bundles.size === 0 && objects.bundleDeployments.size === 0)
+      this.#byGitRepo.delete(key);
   }
 
   /** Ended Jobs are kept as long as their GitRepo exists. */
@@ -255,20 +209,10 @@ export class Inventory {
     if (this.#records.get(gitRepoUid)?.namespace !== namespace) this.#jobs.deleteEnded(namespace, gitRepoUid);
   }
 
-  #countOnCluster(record: BundleDeploymentRecord, scopeKey: string, by: 1 | -1): void {
-    const key = toObjectKey(record.clusterNamespace, record.clusterName);
-    const scopes = this.#scopesOnCluster.get(key) ?? new Map<string, number>();
-    this.#scopesOnCluster.set(key, scopes);
-    const count = (scopes.get(scopeKey) ?? 0) + by;
-    if (count > 0) scopes.set(scopeKey, count);
-    else scopes.delete(scopeKey);
-    if (scopes.size === 0) this.#scopesOnCluster.delete(key);
-  }
-
   /** The uids of the GitRepos that have a BundleDeployment on the cluster. */
-  *listGitReposOn({ namespace, name }: ClusterRecord): Generator<string> {
-    for (const key of this.#scopesOnCluster.get(toObjectKey(namespace, name))?.keys() ?? []) {
-      const uid = this.#scopes.get(key)?.gitRepo?.uid;
+  *listGitReposOn(cluster: ClusterRecord): Generator<string> {
+    for (const key of this.#clusters.listGitRepoKeys(cluster)) {
+      const uid = this.#byGitRepo.get(key)?.gitRepo?.uid;
       if (uid !== undefined) yield uid;
     }
   }
@@ -279,8 +223,7 @@ export class Inventory {
 
   /** A group that changed may select any cluster of its namespace. */
   #addAffectedByGroups(namespace: string, affected: Set<string>): void {
-    this.#clusterGroupsVersion += 1;
-    for (const cluster of this.#clusters.get(namespace)?.values() ?? []) this.#addAffectedByCluster(cluster, affected);
+    for (const cluster of this.#clusters.listIn(namespace)) this.#addAffectedByCluster(cluster, affected);
   }
 }
 
@@ -293,7 +236,7 @@ function listTargetedNamespaces({ gitRepo, bundles, bundleDeployments }: GitRepo
   return new Set([gitRepo?.namespace ?? "", ...named, ...Array.from(bundleDeployments.values(), (it) => it.clusterNamespace)]);
 }
 
-function recordChange(scope: GitRepoObjects, uid: string, affected: Set<string>): void {
-  scope.changes.add(uid);
-  if (scope.gitRepo !== null) affected.add(scope.gitRepo.uid);
+function recordChange(objects: GitRepoObjects, uid: string, affected: Set<string>): void {
+  objects.changes.add(uid);
+  if (objects.gitRepo !== null) affected.add(objects.gitRepo.uid);
 }

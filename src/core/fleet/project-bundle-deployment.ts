@@ -5,7 +5,7 @@ import { readModifiedResources } from "./patched-fields.ts";
 import { readMetadata } from "./metadata.ts";
 import { readClusterChartVersion } from "./project-helm-op.ts";
 import { type RawObject, isTrue, toArray, toName, toNumber, toObject, parseTimeMs } from "./raw-value.ts";
-import type { BundleDeploymentRecord } from "./record.ts";
+import type { BundleDeploymentRecord } from "./bundle-record.ts";
 import { computeVariant } from "./version.ts";
 import { readResourceProblems } from "./resource-problems.ts";
 

@@ -5,7 +5,7 @@ import { readGitValuesScope } from "./helm-values.ts";
 import { readMetadata } from "./metadata.ts";
 import { readBundleChartVersion } from "./project-helm-op.ts";
 import { type RawObject, isTrue, toName, toNumber, toObject, toStringMap, parseTimeMs } from "./raw-value.ts";
-import type { BundleRecord } from "./record.ts";
+import type { BundleRecord } from "./bundle-record.ts";
 import { readSourceLabels } from "./source-labels.ts";
 import { readStageTargets } from "./stage-targets.ts";
 import { readHeldBackClusters } from "./held-back.ts";

@@ -1,10 +1,11 @@
-import { readConditionMs, readCondition } from "./condition.ts";
+import { readConditionMs, readCondition, type ConditionRecord } from "./condition.ts";
 import { newErrorSource } from "./errors/error-source.ts";
 import { type ErrorSource, readError } from "./errors/read-error.ts";
 import { type HelmChart, readHelmChart, toHelmOpRecordName } from "./helm-op.ts";
 import { projectGitRepo } from "./project-git-repo.ts";
 import { type RawObject, toName, toObject } from "./raw-value.ts";
-import type { BundleDeploymentRecord, BundleRecord, ConditionRecord, GitRepoRecord } from "./record.ts";
+import type { GitRepoRecord } from "./record.ts";
+import type { BundleDeploymentRecord, BundleRecord } from "./bundle-record.ts";
 
 /**
  * A HelmOp of `fleet.cattle.io/v1alpha1` as a GitRepo record; null if it has no identity. It has no Job, branch, commit

@@ -1,4 +1,5 @@
-import type { FleetRecord, DeploymentLocation } from "./record.ts";
+import type { FleetRecord } from "./record.ts";
+import type { DeploymentLocation } from "./bundle-record.ts";
 
 /** The record's key in the inventory's indexes. While it stays the same, an update just replaces the old record. */
 export function getIndexKey(record: FleetRecord): string {

@@ -1,7 +1,7 @@
 import { type ErrorSource, type ErrorText, joinErrors, noError, readResourceError } from "./errors/read-error.ts";
 import { formatPatchedFields } from "./patched-fields.ts";
 import { type RawObject, isTrue, toArray, toName, toObject } from "./raw-value.ts";
-import type { BundleDeploymentRecord } from "./record.ts";
+import type { BundleDeploymentRecord } from "./bundle-record.ts";
 
 /** The entries of a BundleDeployment's `status.nonReadyStatus` and `status.modifiedStatus`. */
 interface ResourceStatuses {

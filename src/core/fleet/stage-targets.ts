@@ -1,6 +1,6 @@
 import { parseClusterSelector } from "./project-cluster-group.ts";
 import { type RawObject, toArray, toName, toObject } from "./raw-value.ts";
-import type { BundleRecord, StageTarget } from "./record.ts";
+import type { BundleRecord, StageTarget } from "./bundle-record.ts";
 import { detectStage } from "./stage-names.ts";
 
 /** Each target is compared with each cluster. A Bundle with more than this has a target for each cluster, and not for each stage. */

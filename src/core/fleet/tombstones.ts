@@ -1,5 +1,6 @@
 import { type ErrorText, noError } from "./errors/read-error.ts";
-import type { BundleDeploymentRecord, BundleRecord, GitRepoRecord } from "./record.ts";
+import type { GitRepoRecord } from "./record.ts";
+import type { BundleDeploymentRecord, BundleRecord } from "./bundle-record.ts";
 
 // Fleet recreates a manually deleted Bundle only with its next Job, and no object shows that it is still in git. So Signalman
 // keeps tombstones: the Bundle as it was, and BundleDeployments whose resources are missing. Every verdict then treats the app

@@ -1,4 +1,4 @@
-import type { BundleRecord } from "../fleet/record.ts";
+import type { BundleRecord } from "../fleet/bundle-record.ts";
 import { limits } from "../limits.ts";
 import { WakeTimer } from "./wake-timer.ts";
 import { findFailure } from "./failures/find-failure.ts";

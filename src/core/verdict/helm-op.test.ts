@@ -4,7 +4,8 @@ import { projectObject } from "../fleet/project.ts";
 import { limits } from "../limits.ts";
 import { timingDefaults } from "../notification/resolving/defaults.ts";
 import { evaluateRollout } from "./evaluate.ts";
-import { newMemory, updateMemory } from "./tracking/track.ts";
+import { updateMemory } from "./tracking/track.ts";
+import { newMemory } from "./tracking/memory.ts";
 
 const registry = "oci://registry.example.com/shop";
 const notFound = { type: "Accepted", status: "False", message: "could not get a chart version: no tag matches" };

@@ -1,12 +1,15 @@
 import type { GitValuesScope } from "../fleet/helm-values.ts";
-import type { AppName, BundleRecord, GitRepoRecord } from "../fleet/record.ts";
-import type { BundleVersions, Version } from "../fleet/version.ts";
-import type { DriftState, FailureOrigin } from "./failures/failure-states.ts";
+import type { GitRepoRecord } from "../fleet/record.ts";
+import type { BundleRecord } from "../fleet/bundle-record.ts";
 import type { ReasonCode } from "./reasons/reason-codes.ts";
 import type { BundlePart, SelectionsByBundle, TargetStages } from "./stage.ts";
 import type { BundleOnCluster } from "./bundle-on-cluster.ts";
+import type { BundleFacts } from "./bundles/facts.ts";
+import type { Failure, Remedy } from "./failures/failure.ts";
 
-export type { BundleOnCluster };
+export { type BundleOnCluster } from "./bundle-on-cluster.ts"; // MOVED
+export { type BundleFacts, type PartFacts, type RunningImages } from "./bundles/facts.ts"; // MOVED
+export { type Failure, type ClusterFailure, type Remedy } from "./failures/failure.ts"; // MOVED
 
 /** One attempt to deploy one commit of a GitRepo to its clusters. */
 export interface RolloutKey {
@@ -30,39 +33,11 @@ export interface Reason {
   readonly bundle: string;
   /** Display name of the cluster; "" if the reason is about no cluster. */
   readonly cluster: string;
-  /** Fleet's message, or "". Cut and untrusted. */
+  /** Fleet's message, or "". Truncated and untrusted. */
   readonly message: string;
   readonly sinceMs: number;
   /** Set if the wait is for the agent's next check-in: the time of its last one; 0 if it never checked in. */
   readonly checkinMs?: number | undefined;
-}
-
-/** The cause of a failed rollout. It is in one state of `FailureOrigin`, and in one of `DriftState`. */
-export type Failure = FailureFacts & FailureOrigin & DriftState;
-
-/** What a failure has in every state. `clusters` is empty unless `kind` is "cluster". */
-interface FailureFacts {
-  readonly kind: "job" | "accepted" | "bundle" | "cluster" | "deadline" | "repository";
-  /** The explanation for people, from Fleet's own message; cut, untrusted. */
-  readonly message: string;
-  /** At most `limits.listedClustersMax` entries, sorted by name; `clusters.failed` has the count. */
-  readonly clusters: readonly ClusterFailure[];
-  /** The first few bundles that a failed Job had already deleted. */
-  readonly uninstalled?: readonly string[];
-  /** Set with "deadline" if Fleet's own controllers have not done their work. No app and no change is blamed for that. */
-  readonly isStall?: true;
-}
-export interface ClusterFailure {
-  readonly cluster: string;
-  readonly bundle: string;
-  readonly message: string;
-}
-
-/** The lines for a bundle's fleet.yaml that make Fleet ignore the fields in which its live resources differ (fleet-facts §2.1). */
-export interface Remedy {
-  readonly bundle: string;
-  /** It has names and paths, and no values. */
-  readonly yaml: string;
 }
 
 export interface ClusterCounts {
@@ -227,58 +202,19 @@ export interface TargetBundle {
   readonly isChanged: boolean;
   /** True if every cluster of the target has applied the bundle's current content and options. */
   readonly isApplied: boolean;
-  /**
-   * Set if the bundle has Helm values from git. `optionIds` has the first few hashes of its clusters' options. The options
-   * include the values, so other values give other hashes. `parts` has the same for each of `facts.parts`.
-   */
-  readonly values?:
-    | (OptionIds &
-        Pick<BundlePart, "stage"> & { readonly from: GitValuesScope; readonly parts?: readonly (BundlePart & OptionIds)[] })
-    | undefined;
+  /** Set if the bundle has Helm values from git. */
+  readonly values?: GitValues | undefined;
+}
+
+interface GitValues extends OptionIds, Pick<BundlePart, "stage"> {
+  readonly from: GitValuesScope;
+  /** The same for each of `BundleFacts.parts`. */
+  readonly parts?: readonly (BundlePart & OptionIds)[];
 }
 
 interface OptionIds {
+  /** The first few hashes of the clusters' options. The options include the values, so other values give other hashes. */
   readonly optionIds: readonly string[];
-}
-
-/** What is stored about a bundle, to compare it with the same bundle at a later commit. */
-export interface BundleFacts {
-  readonly name: string;
-  /** See `BundleApps.byName`. It is stored so that the app keeps its name when its Bundle is gone. */
-  readonly app?: AppName | undefined;
-  /** Differs after any change of the Bundle's spec, and if the Bundle is recreated. */
-  readonly revision: string;
-  /** `FILES:OPTIONS`: hashes of the files and options that the target's clusters read. Absent while these are not known. */
-  readonly digest?: string | undefined;
-  /** If the target's clusters have different chart versions, the first few are joined by commas. */
-  readonly chartVersion?: string | undefined;
-  /** The bundle's charts and images on the target. Absent if none is certain. */
-  readonly versions?: readonly Version[] | undefined;
-  /** Set if the target's clusters differ in their versions. */
-  readonly byVariant?: BundleVersions | undefined;
-  /** Set if the bundle's workloads were read. These images take precedence over the images in `versions` (running-images.ts). */
-  readonly running?: readonly RunningImages[] | undefined;
-  /** The stages that its clusters give the bundle. Absent if they give none. */
-  readonly stages?: readonly string[] | undefined;
-  /** Set if the clusters read different content. */
-  readonly parts?: readonly PartFacts[] | undefined;
-  /** See `BundleRecord.ownFiles`. Set only if there are Bundles in subfolders of this one. */
-  readonly ownFiles?: string | undefined;
-  readonly sourceLabels?: Readonly<Record<string, string>> | undefined;
-  readonly keepsResources?: true | undefined;
-}
-
-/** The facts in which the parts of a bundle can differ. */
-export interface PartFacts extends BundlePart, Pick<BundleFacts, "digest" | "chartVersion" | "versions" | "running"> {}
-
-/** The images of a bundle's workloads on the clusters that share a deployment id. */
-export interface RunningImages {
-  /** The first of these clusters by name. Two commits are compared by this cluster, because each change gives new ids. */
-  readonly cluster: string;
-  readonly variant: string;
-  /** A hash of the deployment id. */
-  readonly id: string;
-  readonly images: readonly Version[];
 }
 
 export interface PreviousCommit {

@@ -1,5 +1,6 @@
-import type { GitRepoView } from "../fleet/inventory.ts";
-import type { BundleDeploymentRecord, BundleRecord, ClusterRecord, DeploymentLocation } from "../fleet/record.ts";
+import type { GitRepoView } from "../fleet/git-repo-view.ts";
+import type { ClusterRecord } from "../fleet/record.ts";
+import type { BundleDeploymentRecord, BundleRecord, DeploymentLocation } from "../fleet/bundle-record.ts";
 import type { Assignment } from "./tracking/assignment.ts";
 import type { RolloutMemory } from "./tracking/memory.ts";
 import type { Timing } from "./timing.ts";

@@ -1,4 +1,4 @@
-import type { DeploymentLocation } from "../fleet/record.ts";
+import type { DeploymentLocation } from "../fleet/bundle-record.ts";
 
 // core/app/stage.ts has the rule, and core/state/stage-resolver.ts applies it to a GitRepo.
 

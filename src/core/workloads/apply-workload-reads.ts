@@ -1,5 +1,6 @@
 import type { RolloutEvaluation } from "../verdict/evaluate.ts";
-import type { BundleFacts, Rollout, TargetBundle } from "../verdict/rollout.ts";
+import type { Rollout, TargetBundle } from "../verdict/rollout.ts";
+import type { BundleFacts } from "../verdict/bundles/facts.ts";
 import { type UnreadyWorkload, listUnreadyWorkloads, applyPodCauses, findPodProblem } from "./causes.ts";
 import { sampleRunningImages } from "./images.ts";
 import type { SamplingContext } from "./sample.ts";

@@ -1,5 +1,5 @@
 import { getClusterKey } from "../fleet/record-key.ts";
-import type { BundleDeploymentRecord } from "../fleet/record.ts";
+import type { BundleDeploymentRecord } from "../fleet/bundle-record.ts";
 import { toShortHash } from "../fleet/short-hash.ts";
 import { waitCauseMinMs, slowStartMs } from "../verdict/bundles/bundle-problem.ts";
 import type { EvaluatedDeployment } from "../verdict/clusters/evaluate-deployment.ts";

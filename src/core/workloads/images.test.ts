@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { everyCluster } from "../../../test/support/workloads/downstream.ts";
-import { type GitRepoView, Inventory } from "../fleet/inventory.ts";
+import { Inventory } from "../fleet/inventory.ts";
+import type { GitRepoView } from "../fleet/git-repo-view.ts";
 import { WakeTimer } from "../verdict/wake-timer.ts";
 import type { EvaluatedDeployment } from "../verdict/clusters/evaluate-deployment.ts";
 import type { TargetBundle } from "../verdict/rollout.ts";

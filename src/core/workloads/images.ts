@@ -1,7 +1,8 @@
 import { isSameValue } from "../fleet/same-record.ts";
 import { toShortHash } from "../fleet/short-hash.ts";
 import type { EvaluatedDeployment } from "../verdict/clusters/evaluate-deployment.ts";
-import type { BundleFacts, RunningImages, TargetBundle } from "../verdict/rollout.ts";
+import type { TargetBundle } from "../verdict/rollout.ts";
+import type { BundleFacts, RunningImages } from "../verdict/bundles/facts.ts";
 import { type SamplingContext, compareByCluster, sampleWorkload } from "./sample.ts";
 
 /**

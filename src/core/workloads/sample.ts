@@ -1,4 +1,5 @@
-import type { GitRepoView, Inventory } from "../fleet/inventory.ts";
+import type { Inventory } from "../fleet/inventory.ts";
+import type { GitRepoView } from "../fleet/git-repo-view.ts";
 import type { WakeTimer } from "../verdict/wake-timer.ts";
 import type { EvaluatedDeployment } from "../verdict/clusters/evaluate-deployment.ts";
 import { getRancherId } from "./access.ts";

@@ -1,4 +1,5 @@
-import type { BundleDeploymentRecord, ClusterRecord } from "../fleet/record.ts";
+import type { ClusterRecord } from "../fleet/record.ts";
+import type { BundleDeploymentRecord } from "../fleet/bundle-record.ts";
 import type { Version } from "../fleet/version.ts";
 import type { WorkloadAccess } from "./access.ts";
 import { type PodCause, keepDetailedCause } from "./pod-cause.ts";

@@ -1,6 +1,6 @@
 import { sanitizeError } from "../fleet/errors/read-error.ts";
 import { type RawObject, isObjectName, toArray, toName, toNumber, toObject } from "../fleet/raw-value.ts";
-import type { BundleDeploymentRecord } from "../fleet/record.ts";
+import type { BundleDeploymentRecord } from "../fleet/bundle-record.ts";
 import { type Version, parseImageReference, toImageVersion } from "../fleet/version.ts";
 
 /** The kinds that run Pods. deploy/workload-reader.yaml allows reading these. */

@@ -1,4 +1,5 @@
-import type { BundleFacts, TargetBundle } from "../rollout.ts";
+import type { TargetBundle } from "../rollout.ts";
+import type { BundleFacts } from "./facts.ts";
 import { type BundleDigest, parseDigest, parseBundleRevision } from "./bundle-revision.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
 

@@ -1,11 +1,12 @@
 import { isExactVersion } from "../../fleet/helm-op.ts";
-import type { BundleDeploymentRecord, BundleRecord } from "../../fleet/record.ts";
+import type { BundleDeploymentRecord, BundleRecord } from "../../fleet/bundle-record.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
 import { toShortHash } from "../../fleet/short-hash.ts";
 import { type Version, normalizeVersions, getByVariant } from "../../fleet/version.ts";
 import { limits } from "../../limits.ts";
 import { type EvaluatedDeployment, hasOutdatedIds } from "../clusters/evaluate-deployment.ts";
-import type { BundleFacts, PartFacts, TargetBundle } from "../rollout.ts";
+import type { TargetBundle } from "../rollout.ts";
+import type { BundleFacts, PartFacts } from "./facts.ts";
 import { serializeDigest } from "./bundle-revision.ts";
 import { type EvaluatedPart, splitIntoParts } from "./parts.ts";
 

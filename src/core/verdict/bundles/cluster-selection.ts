@@ -1,4 +1,6 @@
-import type { BundleFacts, BundleOnCluster, TargetBundle } from "../rollout.ts";
+import type { TargetBundle } from "../rollout.ts";
+import type { BundleOnCluster } from "../bundle-on-cluster.ts";
+import type { BundleFacts } from "./facts.ts";
 import { type ClusterFilter, type ClusterSelection, type StagedCluster, getClusterStageName } from "../stage.ts";
 import { compareBundleFacts } from "./bundle-difference.ts";
 import { getClusterFacts, findClusterPart } from "./parts.ts";

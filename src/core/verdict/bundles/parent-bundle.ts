@@ -1,7 +1,8 @@
-import type { BundleRecord } from "../../fleet/record.ts";
+import type { BundleRecord } from "../../fleet/bundle-record.ts";
 import { isSameVersion } from "../../fleet/version.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
-import type { BundleFacts, TargetBundle } from "../rollout.ts";
+import type { TargetBundle } from "../rollout.ts";
+import type { BundleFacts } from "./facts.ts";
 import type { RolloutChanges } from "./bundle-changes.ts";
 import { parseDigest } from "./bundle-revision.ts";
 

@@ -1,6 +1,6 @@
 import { limits } from "../../limits.ts";
 import type { EvaluatedDeployment } from "../clusters/evaluate-deployment.ts";
-import type { BundleFacts } from "../rollout.ts";
+import type { BundleFacts } from "./facts.ts";
 import { type BundlePart, type Stage, type StagedCluster, getClusterStageName } from "../stage.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
 

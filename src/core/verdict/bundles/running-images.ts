@@ -2,7 +2,9 @@ import { toShortHash } from "../../fleet/short-hash.ts";
 import { getShortImageName } from "../../fleet/image-name.ts";
 import { type Version, normalizeVersions, getByVariant } from "../../fleet/version.ts";
 import type { BundleChange } from "./bundle-changes.ts";
-import type { BundleFacts, BundleOnCluster, RunningImages, TargetBundle } from "../rollout.ts";
+import type { TargetBundle } from "../rollout.ts";
+import type { BundleOnCluster } from "../bundle-on-cluster.ts";
+import type { BundleFacts, RunningImages } from "./facts.ts";
 import { findClusterPart } from "./parts.ts";
 
 // Images that were read from a bundle's workloads take precedence over the images in the bundle's files, and over the tags that a

@@ -1,4 +1,4 @@
-import type { BundleDeploymentRecord } from "../../fleet/record.ts";
+import type { BundleDeploymentRecord } from "../../fleet/bundle-record.ts";
 import { limits } from "../../limits.ts";
 import { WakeTimer } from "../wake-timer.ts";
 import type { TargetPartition, Scope } from "../scope.ts";

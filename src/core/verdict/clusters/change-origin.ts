@@ -1,5 +1,5 @@
 import type { EvaluatedDeployment } from "./evaluate-deployment.ts";
-import type { Failure } from "../rollout.ts";
+import type { Failure } from "../failures/failure.ts";
 import type { Scope } from "../scope.ts";
 
 // This file covers only what Fleet's deployment ids show of a change. bundle-difference.ts uses the result to decide whether a

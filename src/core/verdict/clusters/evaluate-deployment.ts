@@ -1,4 +1,4 @@
-import type { BundleDeploymentRecord } from "../../fleet/record.ts";
+import type { BundleDeploymentRecord } from "../../fleet/bundle-record.ts";
 import { getClusterKey } from "../../fleet/record-key.ts";
 import type { WakeTimer } from "../wake-timer.ts";
 import type { Assignment } from "../tracking/assignment.ts";

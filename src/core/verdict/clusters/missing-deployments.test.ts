@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { GitRepoView } from "../../fleet/inventory.ts";
+import type { GitRepoView } from "../../fleet/git-repo-view.ts";
 import { newMemory } from "../tracking/memory.ts";
 import { MissingDeployments } from "./missing-deployments.ts";
 import { unnamedTargetMatch } from "../scope.ts";

@@ -1,6 +1,7 @@
-import type { GitRepoView } from "../../fleet/inventory.ts";
+import type { GitRepoView } from "../../fleet/git-repo-view.ts";
 import { getClusterKey } from "../../fleet/record-key.ts";
-import type { ClusterRecord, DeploymentLocation } from "../../fleet/record.ts";
+import type { ClusterRecord } from "../../fleet/record.ts";
+import type { DeploymentLocation } from "../../fleet/bundle-record.ts";
 import { type ClusterEvaluation, evaluateAbsent } from "./evaluate-deployment.ts";
 import type { TargetPartition } from "../scope.ts";
 import { type RolloutBlockers, getMissingClusterWait } from "../reasons/waits.ts";

@@ -2,7 +2,7 @@ import type { Assignment } from "../tracking/assignment.ts";
 import { getRemainingProblem } from "../tracking/earlier-problem.ts";
 import type { AdoptedFailure, PreexistingFailure } from "./failure-states.ts";
 import type { RolloutMemory } from "../tracking/memory.ts";
-import type { Failure } from "../rollout.ts";
+import type { Failure } from "./failure.ts";
 import { noCauseCommit } from "../empty-values.ts";
 
 // A problem is blamed on the commit that had last changed the object when the problem began.

@@ -1,5 +1,5 @@
 import { expectTypeOf, test } from "vitest";
-import type { Failure } from "../rollout.ts";
+import type { Failure } from "./failure.ts";
 
 type IsFailure<Flags> = Pick<Failure, "kind" | "message" | "clusters"> & Flags extends Failure ? true : false;
 

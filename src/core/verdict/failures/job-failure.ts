@@ -1,7 +1,8 @@
 import { hash } from "node:crypto";
 import { limits } from "../../limits.ts";
 import type { RolloutMemory } from "../tracking/memory.ts";
-import type { Failure, Reason } from "../rollout.ts";
+import type { Reason } from "../rollout.ts";
+import type { Failure } from "./failure.ts";
 import type { GitRepoToEvaluate } from "../scope.ts";
 import { isCloneError } from "../../fleet/errors/job-error.ts";
 

@@ -4,7 +4,7 @@ import type { CausedFailure, PreexistingFailure } from "./failure-states.ts";
 import { type ScopeFindings, listBundlesWithError } from "../reasons/find-reasons.ts";
 import { type EvaluatedDeployment, hasCommitLabel, getAllOkSinceMs } from "../clusters/evaluate-deployment.ts";
 import type { RolloutMemory } from "../tracking/memory.ts";
-import type { Failure } from "../rollout.ts";
+import type { Failure } from "./failure.ts";
 import type { Scope } from "../scope.ts";
 import type { ClusterTally } from "../clusters/summarize-clusters.ts";
 

@@ -1,7 +1,7 @@
 import { getHelmOpName } from "../../fleet/helm-op.ts";
 import type { ModifiedResource } from "../../fleet/patched-fields.ts";
 import type { EvaluatedDeployment } from "../clusters/evaluate-deployment.ts";
-import type { Remedy } from "../rollout.ts";
+import type { Remedy } from "./failure.ts";
 
 export const remedySentences = [
   "Fleet can ignore these fields.",

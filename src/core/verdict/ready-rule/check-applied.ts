@@ -1,9 +1,9 @@
-import type { GitRepoView } from "../../fleet/inventory.ts";
+import type { GitRepoView } from "../../fleet/git-repo-view.ts";
 import { limits } from "../../limits.ts";
 import { type Violation, listViolations } from "./clause.ts";
 import { isPollingOffOrSlow } from "./is-confirmed.ts";
 import type { RolloutMemory } from "../tracking/memory.ts";
-import type { BundleRecord } from "../../fleet/record.ts";
+import type { BundleRecord } from "../../fleet/bundle-record.ts";
 
 /** How long to wait for Fleet to pick up a newer commit, after the git host reported it as the branch's head. */
 const branchHeadMovedMs = 60_000;

@@ -1,4 +1,4 @@
-import type { BundleRecord } from "../../fleet/record.ts";
+import type { BundleRecord } from "../../fleet/bundle-record.ts";
 import { type Clauses, newViolation } from "./clause.ts";
 
 export interface BundleSubject {

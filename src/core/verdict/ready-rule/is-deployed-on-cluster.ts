@@ -1,4 +1,4 @@
-import type { BundleDeploymentRecord } from "../../fleet/record.ts";
+import type { BundleDeploymentRecord } from "../../fleet/bundle-record.ts";
 import type { RolloutReach } from "../tracking/assignment.ts";
 import { type Violation, type Clauses, newViolation, findViolation } from "./clause.ts";
 

@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { bundle, bundleDeployment, gitRepo, shaOf } from "../../../../bench/rollout-objects.ts";
 import { projectObject } from "../../fleet/project.ts";
-import type { BundleDeploymentRecord, BundleRecord, GitRepoRecord } from "../../fleet/record.ts";
+import type { GitRepoRecord } from "../../fleet/record.ts";
+import type { BundleDeploymentRecord, BundleRecord } from "../../fleet/bundle-record.ts";
 import type { RolloutReach } from "../tracking/assignment.ts";
 import { listViolations, findViolation } from "./clause.ts";
 import type { AppliedSubject } from "./is-applied.ts";

@@ -1,4 +1,4 @@
-import type { BundleDeploymentRecord } from "../../fleet/record.ts";
+import type { BundleDeploymentRecord } from "../../fleet/bundle-record.ts";
 import type { WakeTimer } from "../wake-timer.ts";
 import type { Assignment } from "../tracking/assignment.ts";
 import { reasonCodes } from "./reason-codes.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { BundleRecord } from "../../fleet/record.ts";
+import type { BundleRecord } from "../../fleet/bundle-record.ts";
 import type { EvaluatedDeployment, ClusterWait } from "../clusters/evaluate-deployment.ts";
 import { newMemory } from "../tracking/memory.ts";
 import type { ReasonCode } from "./reason-codes.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { deflateJson, inflateJson } from "../../fleet/deflate-json.ts";
-import type { DeploymentLocation } from "../../fleet/record.ts";
+import type { DeploymentLocation } from "../../fleet/bundle-record.ts";
 import type { DeletedBundle } from "../../fleet/tombstones.ts";
 import { storedVersion } from "../../fleet/stored-version.ts";
 

@@ -1,4 +1,4 @@
-import type { BundleDeploymentRecord } from "../../fleet/record.ts";
+import type { BundleDeploymentRecord } from "../../fleet/bundle-record.ts";
 import { getClusterKey } from "../../fleet/record-key.ts";
 import type { HeldBackClusters } from "../../fleet/held-back.ts";
 import { limits } from "../../limits.ts";

@@ -1,7 +1,7 @@
 import { limits } from "../../limits.ts";
 import type { Violation } from "../ready-rule/clause.ts";
 import { type ReasonCode, reasonCodes } from "../reasons/reason-codes.ts";
-import type { BundleDeploymentRecord } from "../../fleet/record.ts";
+import type { BundleDeploymentRecord } from "../../fleet/bundle-record.ts";
 import { serializeCause } from "../../released/cause.ts";
 import type { Timing } from "../timing.ts";
 

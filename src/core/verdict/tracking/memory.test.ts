@@ -2,15 +2,8 @@ import { expect, test } from "vitest";
 import { WakeTimer } from "../wake-timer.ts";
 import { newAssignment, observeAssignment } from "./assignment.ts";
 import { newViolation } from "../ready-rule/clause.ts";
-import {
-  type RolloutMemory,
-  beginAttempt,
-  confirmCommit,
-  newMemory,
-  recordApplied,
-  recordDeploymentCount,
-  recordWritten,
-} from "./memory.ts";
+import { type RolloutMemory, beginAttempt, newMemory, recordDeploymentCount, recordWritten } from "./memory.ts";
+import { confirmCommit, recordApplied } from "./commit-proof.ts";
 import { restoreAssignments, serializeAssignments } from "./stored-assignments.ts";
 
 function begin(memory: RolloutMemory, commit: string, isConfirmed: boolean, now: number): RolloutMemory {

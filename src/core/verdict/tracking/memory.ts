@@ -1,22 +1,25 @@
-import type { BundleRecord, GitRepoRecord, DeploymentLocation } from "../../fleet/record.ts";
+import type { GitRepoRecord } from "../../fleet/record.ts";
+import type { BundleRecord, DeploymentLocation } from "../../fleet/bundle-record.ts";
 import { getClusterKey } from "../../fleet/record-key.ts";
 import { limits } from "../../limits.ts";
 import { type Assignment, carryOverAssignment } from "./assignment.ts";
 import { type ReadyRule, readyRule } from "../ready-rule/ready-rule.ts";
-import type { ReasonCode } from "../reasons/reason-codes.ts";
 import { type RestoredMemory, nothingRestored } from "./restored-memory.ts";
 import type { RolloutKey } from "../rollout.ts";
 import { type JobMemory, noJob } from "./track-jobs.ts";
 import type { PollMemory } from "./track-polls.ts";
-import type { AppliedCommit, BranchHead, ShownCommit } from "./known-commits.ts";
+import type { AppliedCommit, ShownCommit } from "./known-commits.ts";
 import { type Absences, noAbsences } from "./absences.ts";
+import { type CommitProof, noCommitProof, resetCommitProof, updateWrittenTimes } from "./commit-proof.ts";
+
+export { confirmCommit } from "./commit-proof.ts"; // MOVED
 
 /**
  * The memory of a GitRepo's current rollout: times and observations that cannot be read again. It is independent of any
- * Notification's settings. Only the transitions in this file set its fields. Times are milliseconds since the epoch; Infinity means
- * that the condition is not true.
+ * Notification's settings. Each field is set only by the file that declares it: this one or commit-proof.ts. Times are
+ * milliseconds since the epoch; Infinity means that the condition is not true.
  */
-export type RolloutMemory = Readonly<MutableMemory>;
+export type RolloutMemory = Readonly<MutableMemory> & CommitProof;
 
 interface MutableMemory {
   readonly rule: ReadyRule;
@@ -49,30 +52,8 @@ interface MutableMemory {
 
   job: JobMemory;
   polls: PollMemory;
-  /** Since when rule A (ready-rule.ts) holds without a break. */
-  appliedMs: number;
-  /** Since when rule A holds for the Bundles that have the commit. That includes a Job which wrote them and then failed. */
-  writtenMs: number;
-  /** The first value of `writtenMs` for the Job that was seen last. */
-  firstAppliedMs: number;
-  /**
-   * Only a poll after this time confirms the commit. It is `status.lastPollingTriggered` when rule A first held, or the Job's
-   * completion if that is later: a poll from before the completion may be seen after it.
-   */
-  firstAppliedPollMs: number;
-  confirmedMs: number;
-  /** True if an earlier Job of this attempt is known to have cloned the commit. */
-  wasConfirmed: boolean;
-  branchHead: BranchHead | null;
-  /**
-   * Since when the host is known to have another head than the rollout's commit. Known only if a rule subscribes to
-   * `GitRepoBehind`.
-   */
-  behindMs: number;
   /** A commit that Fleet polled but rejects (Accepted=False), and since when. */
   rejected: { readonly commit: string; readonly sinceMs: number } | null;
-  /** Since when each part of rule A does not hold. */
-  waits: ReadonlyMap<ReasonCode, number>;
   /** True if there are as many BundleDeployments as the Bundles count. */
   hasAllDeployments: boolean;
   /** Since when `hasAllDeployments` has its value. */
@@ -97,18 +78,9 @@ interface MutableMemory {
   absences: Absences;
 }
 
-/** The start values of the fields that every attempt has to prove again. */
+/** The fields of this file that every attempt resets. */
 const attemptDefaults = {
   hasMetRule: false,
-  appliedMs: Infinity,
-  writtenMs: Infinity,
-  firstAppliedMs: Infinity,
-  firstAppliedPollMs: Infinity,
-  confirmedMs: Infinity,
-  wasConfirmed: false,
-  branchHead: null,
-  behindMs: Infinity,
-  waits: new Map(),
   hasAllDeployments: false,
   countedMs: Infinity,
   version: -1,
@@ -142,6 +114,7 @@ export function newMemory(rule: ReadyRule = readyRule): RolloutMemory {
     trackedMs: 0,
     failingApps: "",
     absences: noAbsences,
+    ...noCommitProof,
     ...attemptDefaults,
   };
 }
@@ -151,15 +124,12 @@ export function newMemory(rule: ReadyRule = readyRule): RolloutMemory {
  * have cloned its own commit. If not, that Job may have cloned the new commit, so the clusters that it changed stay changed.
  */
 export function beginAttempt(
-  memory: MutableMemory,
+  memory: MutableMemory & CommitProof,
   { isConfirmed, ...next }: Pick<MutableMemory, "previous" | "failedJob"> & { key: RolloutKey; isConfirmed: boolean },
   now: number,
 ): void {
-  const {
-    job,
-    polls,
-    restored: { assignments },
-  } = memory;
+  const { job, polls } = memory;
+  const { assignments } = memory.restored;
   const from = memory.key?.commit ?? "";
   const transition = { from, to: next.key.commit, isConfirmed, isRepeat: memory.commitMs < memory.startedMs };
   for (const it of [...memory.bundles.values(), ...memory.deployments.values()]) {
@@ -174,6 +144,7 @@ export function beginAttempt(
     memory.completedCommit = memory.hasMetRule ? from : "";
     memory.commitMs = now;
   }
+  resetCommitProof(memory);
   Object.assign(memory, attemptDefaults, next, { startedMs: now, progressMs: now });
   memory.job = { ...noJob, endedCount: job.endedCount, missedPollMs: polls.newestMs };
   memory.polls = { ...polls, laterCount: 0 };
@@ -205,52 +176,9 @@ export function trackRejectedCommit(
   else if (memory.rejected?.commit !== pollingCommit) memory.rejected = { commit: pollingCommit, sinceMs };
 }
 
-/** Records which clauses of rule A are violated. A clause that was already violated keeps its start time. */
-export function recordApplied(memory: MutableMemory, codes: readonly ReasonCode[], now: number): void {
-  const lasting = [...memory.waits].filter(([code]) => codes.includes(code));
-  memory.waits = new Map([...lasting, ...codes.filter((it) => !memory.waits.has(it)).map((it) => [it, now] as const)]);
-  memory.appliedMs = codes.length > 0 ? Infinity : Math.min(memory.appliedMs, now);
-}
-
-/** Records whether the Job has ended and has written Bundles. Only a poll after this was first true confirms the commit. */
-export function recordWritten(memory: MutableMemory, isWritten: boolean, now: number): void {
-  memory.writtenMs = isWritten ? Math.min(memory.writtenMs, now) : Infinity;
-  if (!isWritten || memory.firstAppliedMs !== Infinity) return;
-  memory.firstAppliedMs = now;
-  memory.firstAppliedPollMs = Math.max(memory.polls.newestMs, memory.job.completedMs);
-  memory.progressMs = now;
-}
-
-/**
- * Resets the confirmation, because a new Job for the same commit clones again. `wasConfirmed` is kept to decide which commit made
- * the changes so far: the Job of a new revision can be seen before its GitRepo.
- */
-export function resetConfirmation(memory: MutableMemory, wasConfirmed: boolean): void {
-  memory.wasConfirmed = wasConfirmed;
-  memory.firstAppliedMs = Infinity;
-  memory.firstAppliedPollMs = Infinity;
-  memory.confirmedMs = Infinity;
-}
-
-/** Records that the commit was still the branch's head at `atMs`, after it was applied. The earliest proof counts. */
-export function confirmCommit(memory: MutableMemory, atMs: number): void {
-  memory.confirmedMs = Math.min(memory.confirmedMs, atMs);
-}
-
-/**
- * Records the head that an evaluation requested (`wantsBranchHeadAfterMs`), unless the response to a later request came first.
- */
-export function recordBranchHead(memory: MutableMemory, head: BranchHead): void {
-  if (memory.branchHead !== null && memory.branchHead.requestedMs > head.requestedMs) return;
-  memory.branchHead = head;
-  if (head.sha === memory.key?.commit && head.requestedMs >= memory.firstAppliedMs) confirmCommit(memory, head.requestedMs);
-}
-
-/** Records whether Fleet is behind its branch. Returns true if that changes the memory. */
-export function recordBehind(memory: MutableMemory, isBehind: boolean, now: number): boolean {
-  const before = memory.behindMs;
-  memory.behindMs = isBehind ? Math.min(before, now) : Infinity;
-  return memory.behindMs !== before;
+/** Records whether the Job has written Bundles. The first time counts as progress. */
+export function recordWritten(memory: MutableMemory & CommitProof, isWritten: boolean, now: number): void {
+  if (updateWrittenTimes(memory, isWritten, now)) recordProgress(memory, now);
 }
 
 export function recordShownCommit(memory: MutableMemory, shown: ShownCommit): void {

@@ -1,4 +1,4 @@
-import type { GitRepoView } from "../../fleet/inventory.ts";
+import type { GitRepoView } from "../../fleet/git-repo-view.ts";
 import type { GitRepoRecord, JobRecord } from "../../fleet/record.ts";
 import { limits } from "../../limits.ts";
 import type { JobOutcome } from "../ready-rule/is-applied.ts";

@@ -1,5 +1,5 @@
-import type { GitRepoView } from "../../fleet/inventory.ts";
-import type { BundleDeploymentRecord, BundleRecord } from "../../fleet/record.ts";
+import type { GitRepoView } from "../../fleet/git-repo-view.ts";
+import type { BundleDeploymentRecord, BundleRecord } from "../../fleet/bundle-record.ts";
 import { getClusterKey } from "../../fleet/record-key.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
 import {

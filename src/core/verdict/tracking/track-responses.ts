@@ -1,4 +1,4 @@
-import type { GitRepoView } from "../../fleet/inventory.ts";
+import type { GitRepoView } from "../../fleet/git-repo-view.ts";
 import type { ClusterRecord } from "../../fleet/record.ts";
 import { getProvenCheckinMs, getCheckinGapMaxMs } from "../../fleet/checkins.ts";
 import { type Violation, newViolation } from "../ready-rule/clause.ts";

@@ -2,7 +2,8 @@ import { expect, test } from "vitest";
 import { bundle, bundleDeployment, gitRepo, job, type Rollout, shaOf } from "../../../../bench/rollout-objects.ts";
 import { Inventory } from "../../fleet/inventory.ts";
 import { projectObject } from "../../fleet/project.ts";
-import { newMemory, updateMemory } from "./track.ts";
+import { updateMemory } from "./track.ts";
+import { newMemory } from "./memory.ts";
 
 const rollout: Rollout = { gitRepo: "shop", commit: shaOf("shop"), repo: "https://github.com/acme/shop", clusters: ["c0"] };
 /** The Job's own completion time. */

@@ -1,4 +1,4 @@
-import type { GitRepoView } from "../../fleet/inventory.ts";
+import type { GitRepoView } from "../../fleet/git-repo-view.ts";
 import type { GitRepoRecord } from "../../fleet/record.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
 import { limits } from "../../limits.ts";
@@ -8,22 +8,21 @@ import { getNextFailedJob, isWrittenDespiteFailure } from "../failures/job-failu
 import {
   type RolloutMemory,
   beginAttempt,
-  confirmCommit,
   trackRejectedCommit,
-  resetConfirmation,
   finishRestore,
-  recordApplied,
   recordProgress,
   finishTracking,
   recordWritten,
 } from "./memory.ts";
+import { confirmCommit, resetConfirmation, recordApplied } from "./commit-proof.ts";
 import type { RolloutKey } from "../rollout.ts";
 import { trackJobs, isJobRestarted } from "./track-jobs.ts";
 import { trackObjects } from "./track-objects.ts";
 import { trackPollFailure, trackPolls } from "./track-polls.ts";
 import { checkCommitApplied, checkCommitConfirmed } from "../ready-rule/check-applied.ts";
 
-export { type RolloutMemory, recordBranchHead, newMemory, recordBehind } from "./memory.ts";
+export { type RolloutMemory, newMemory } from "./memory.ts"; // MOVED
+export { recordBranchHead, recordBehind } from "./commit-proof.ts"; // MOVED
 
 /**
  * Updates the memory from the view. Call it after every change of the GitRepo's objects (one or a batch), and before
