@@ -31,7 +31,8 @@ export class CrossNamespaceAdmission {
     const before = this.#untrusted.get(uid) ?? existing;
     const record = change.kind === "put" ? change.record : undefined;
     if (record?.kind === "BundleDeployment" && hasSameCountedFields(record, before)) return [change];
-    const [oldKey, newKey] = [this.#updateCounts(before, -1), this.#updateCounts(record, 1)];
+    const oldKey = this.#updateCounts(before, -1);
+    const newKey = this.#updateCounts(record, 1);
     const others = [...new Set([oldKey, newKey])].flatMap((key) => this.#updateAdmission(key));
     const isRejected = this.#untrusted.has(uid) && this.#countsByBundle.get(newKey)?.admitsUntrusted !== true;
     return [isRejected ? newDeploymentRemoval(uid) : change, ...others];
@@ -40,8 +41,8 @@ export class CrossNamespaceAdmission {
   /** Adds the record to its Bundle's counts, or subtracts it. Returns the key of the counts; "" if the record has no Bundle. */
   #updateCounts(record: FleetRecord | undefined, by: 1 | -1): string {
     if (record?.kind !== "Bundle" && record?.kind !== "BundleDeployment") return "";
-    const [namespace, name] =
-      record.kind === "Bundle" ? [record.namespace, record.name] : [record.bundleNamespace, record.bundleName];
+    const namespace = record.kind === "Bundle" ? record.namespace : record.bundleNamespace;
+    const name = record.kind === "Bundle" ? record.name : record.bundleName;
     const key = `${namespace} ${record.gitRepoName} ${name}`;
     const counts = this.#countsByBundle.get(key) ?? { desired: 0, trusted: 0, untrusted: new Map(), admitsUntrusted: false };
     this.#countsByBundle.set(key, counts);

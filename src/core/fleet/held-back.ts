@@ -27,9 +27,9 @@ export function readHeldBackClusters({ spec, status }: { spec: RawObject; status
   if (unreached.length === 0) return null;
   const clusters = unreached.flatMap((it) => it.names);
   // No object shows Fleet's version. This field has a default from 0.16 on, the first version that counts by the desired id.
-  const countsByWantedId = spec["targetCustomizationMode"] !== undefined;
-  const isComplete = countsByWantedId && unreached.every((it) => it.names.length >= it.count);
-  const current = countsByWantedId ? unreached.flatMap((it) => it.current) : [];
+  const countsByDesiredId = spec["targetCustomizationMode"] !== undefined;
+  const isComplete = countsByDesiredId && unreached.every((it) => it.names.length >= it.count);
+  const current = countsByDesiredId ? unreached.flatMap((it) => it.current) : [];
   const missing = unreached.flatMap((it) => it.missing);
   if (isComplete && clusters.length + current.length + missing.length === 0) return null;
   const stopped = partitions[stopIndex];

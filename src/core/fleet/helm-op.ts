@@ -89,7 +89,8 @@ export interface HelmChart {
 
 /** Reads `spec.helm`. A tarball's version is only in its file name, so its address changes and is omitted from `name`. */
 export function readHelmChart(helm: RawObject): HelmChart {
-  const [repo, chart] = [toSafeUrl(helm["repo"]).replace(/\/+$/, ""), toSafeUrl(helm["chart"])];
+  const repo = toSafeUrl(helm["repo"]).replace(/\/+$/, "");
+  const chart = toSafeUrl(helm["chart"]);
   const [, name, version] = /([^/]+?)(?:-(v?\d+\.\d[^/]*))?\.tgz$/i.exec(chart) ?? [];
   if (name !== undefined) return { name, version: version ?? name, isExact: true, isTarball: true };
   const specVersion = toName(helm["version"]);

@@ -72,6 +72,7 @@ export function projectBundleDeployment(
 /** The cluster's desired version. A paused cluster still runs the previous version, so the staged options take precedence. */
 function readStagedVersion(spec: RawObject): Pick<BundleDeploymentRecord, "chartVersion" | "variant"> {
   const options = toObject(spec["stagedOptions"] ?? spec["options"]);
-  const [chartVersion, variant] = [toName(toObject(options["helm"])["version"]), computeVariant(options)];
+  const chartVersion = toName(toObject(options["helm"])["version"]);
+  const variant = computeVariant(options);
   return { ...(chartVersion !== "" && { chartVersion }), ...(variant !== "" && { variant }) };
 }

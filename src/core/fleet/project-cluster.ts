@@ -57,7 +57,8 @@ function readCheckin(status: RawObject, creationMs: number): Pick<ClusterRecord,
  * could declare another namespace's Secret a kubeconfig, and so stop the messages that need it.
  */
 function readKubeconfigSecret(spec: RawObject, ownNamespace: string): Pick<ClusterRecord, "kubeconfigSecret"> {
-  const [namespace, name] = [toName(spec["kubeConfigSecretNamespace"]) || ownNamespace, toName(spec["kubeConfigSecret"])];
+  const namespace = toName(spec["kubeConfigSecretNamespace"]) || ownNamespace;
+  const name = toName(spec["kubeConfigSecret"]);
   const isTrusted = namespace === ownNamespace || isPlatformNamespace(ownNamespace);
   return name !== "" && isTrusted ? { kubeconfigSecret: toObjectKey(namespace, name) } : {};
 }

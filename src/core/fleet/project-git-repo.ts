@@ -29,7 +29,7 @@ export function projectGitRepo(object: RawObject, resource = "gitrepo"): GitRepo
   const pollingMs = parseGoDurationMs(spec["pollingInterval"]);
   // Only an agent reads `valuesFrom`, so neither a poll nor a Job can quote it.
   const source = newErrorSource(resource, object, false);
-  const paths = readGitRepoFolders(spec);
+  const folders = readGitRepoFolders(spec);
   const secretNames = secretFields.flatMap((it) => toName(spec[it]) || []);
   return {
     kind: "GitRepo",
@@ -45,7 +45,7 @@ export function projectGitRepo(object: RawObject, resource = "gitrepo"): GitRepo
     repo: toSafeUrl(spec["repo"]),
     branch: toName(spec["branch"]),
     revision: toName(spec["revision"]),
-    ...(paths.length > 0 && { paths }),
+    ...(folders.length > 0 && { paths: folders }),
     ...(secretNames.length > 0 && { secretNames }),
     paused: isTrue(spec["paused"]),
     pollingDisabled: isTrue(spec["disablePolling"]),

@@ -16,28 +16,42 @@ type ResourceProblems = Pick<
   "resourceMessage" | "resourceError" | "hasMissingResource" | "hasOutage" | "isHalfAvailable" | "otherUnreadyCount"
 >;
 
-/** The problems that the agent reports for a release's resources. An outage is named first, so that no minor problem hides it. */
-export function readResourceProblems(
-  { nonReady, differing, isIncomplete }: ResourceStatuses,
-  source: ErrorSource,
-): ResourceProblems {
-  const unavailable = selectWorstEntry(nonReady.filter(isUnavailable));
-  const missingWorkload = differing.find((it) => isWorkload(it) && isMissingResource(it));
-  const failed = nonReady.find(hasFailed);
-  const outage = unavailable === undefined ? describeModified(missingWorkload, source) : describeNonReady(unavailable, source);
-  // A failed resource, such as the Job of a migration, may be why the workload is not available.
-  const other = outage === noError ? selectWorstEntry(nonReady) : failed;
-  const unready = joinErrors(outage, other === unavailable ? noError : describeNonReady(other, source));
-  const modified = differing.find(isMissingResource) ?? differing.find((it) => !isMissingJob(it)) ?? differing[0];
-  const isOnlyPodsMissing = nonReady.length > 0 && !isIncomplete && !differing.some(isMissingResource);
+/** The problems that the agent reports for a release's resources. */
+export function readResourceProblems(statuses: ResourceStatuses, source: ErrorSource): ResourceProblems {
+  const { nonReady, differing, isIncomplete } = statuses;
+  const hasMissingResource = differing.some(isMissingResource);
+  const hasOutage = nonReady.some(isUnavailable) || differing.some(isMissingWorkload);
+  const isOnlyUnready = nonReady.length > 0 && !isIncomplete && !hasMissingResource;
   return {
-    resourceMessage: unready || describeModified(modified, source),
-    resourceError: failed !== undefined,
-    ...(differing.some(isMissingResource) && { hasMissingResource: true }),
-    ...(outage !== noError && { hasOutage: true }),
-    ...(isOnlyPodsMissing && nonReady.every(isHalfAvailable) && { isHalfAvailable: true }),
+    resourceMessage: describeWorstProblem(statuses, source),
+    resourceError: nonReady.some(hasFailed),
+    ...(hasMissingResource && { hasMissingResource }),
+    ...(hasOutage && { hasOutage }),
+    ...(isOnlyUnready && nonReady.every(isHalfAvailable) && { isHalfAvailable: true }),
     ...(nonReady.length > 1 && { otherUnreadyCount: nonReady.length - 1 }),
   };
+}
+
+/** Describes the first of the candidates below that exists. Outages come first, so that no minor problem hides one. */
+function describeWorstProblem({ nonReady, differing }: ResourceStatuses, source: ErrorSource): ErrorText {
+  // An outage also names a failed resource, such as the Job of a migration, because that may be its cause.
+  const failed = nonReady.find(hasFailed);
+
+  // 1. A workload with too few Pods.
+  const unavailable = selectWorstEntry(nonReady.filter(isUnavailable));
+  if (unavailable !== undefined)
+    return joinErrors(describeNonReady(unavailable, source), failed === unavailable ? noError : describeNonReady(failed, source));
+
+  // 2. A missing workload.
+  const missingWorkload = differing.find(isMissingWorkload);
+  if (missingWorkload !== undefined)
+    return joinErrors(describeModified(missingWorkload, source), describeNonReady(failed, source));
+
+  // 3. Any other resource that is not ready.
+  if (nonReady.length > 0) return describeNonReady(selectWorstEntry(nonReady), source);
+
+  // 4. A missing resource, then one that differs, and last a missing Job.
+  return describeModified(differing.find(isMissingResource) ?? differing.find((it) => !isMissingJob(it)) ?? differing[0], source);
 }
 
 /** Prefers a failed resource to one that is still progressing. */
@@ -110,6 +124,10 @@ function isMissing(entry: RawObject): boolean {
 
 function isMissingResource(entry: RawObject): boolean {
   return isMissing(entry) && !isMissingJob(entry);
+}
+
+function isMissingWorkload(entry: RawObject): boolean {
+  return isWorkload(entry) && isMissing(entry);
 }
 
 function isMissingJob(entry: RawObject): boolean {

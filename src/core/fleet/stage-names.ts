@@ -69,9 +69,9 @@ export function findStageWord(words: readonly string[]): StageWord | undefined {
     const bare = stripNumber(word);
     const rank = rankByName.get(bare);
     if (rank === undefined) return [];
-    const [before, after] = [words.slice(0, index), words.slice(index + 1)];
-    const own = { before: stripTrailingRegion(before), after: stripLeadingRegions(after) };
-    return [{ rank, isCertain: !alsoInAppNames.has(bare), ...own }];
+    const before = stripTrailingRegion(words.slice(0, index));
+    const after = stripLeadingRegions(words.slice(index + 1));
+    return [{ rank, isCertain: !alsoInAppNames.has(bare), before, after }];
   });
   const weight = (it: StageWord) => 2 * Number(it.isCertain) + Number(it.after.length === 0);
   return found.sort((one, other) => weight(other) - weight(one))[0];
@@ -93,8 +93,10 @@ export function detectStage(text: string): string | undefined {
   const bare = stageWords.find((it) => isProductionName(it)) ?? stageWords.at(-1);
   if (bare === undefined || ambiguous.has(bare)) return undefined;
   if (!alsoInAppNames.has(bare)) return bare;
+  // A word that also occurs in the names of apps counts only alone, or as a clear suffix. Regions around it are ignored.
   const index = words.findLastIndex((it) => stripNumber(it) === bare);
-  const [isFirst, isLast] = [words.slice(0, index), words.slice(index + 1)].map((it) => stripLeadingRegions(it).length === 0);
+  const isFirst = words.slice(0, index).every((it) => region.test(it));
+  const isLast = words.slice(index + 1).every((it) => region.test(it));
   return isLast && (isFirst || stageSuffixes.has(bare)) ? bare : undefined;
 }
 
@@ -165,26 +167,32 @@ export interface StageFolder {
   readonly pattern: string;
 }
 
-/** Finds the stage in a path such as `envs/prod/shop`, `shop/overlays/blue`, `apps/shop-prod` and `clusters/prod/eu/apps`. */
+/**
+ * Finds the stage in a path such as `envs/prod/shop`, `shop/overlays/blue`, `apps/shop-prod` and `clusters/prod/eu/apps`. If
+ * several folders can name the stage, the highest weight wins, and among equal weights the last folder.
+ */
 export function findStageFolder(path: string): StageFolder | undefined {
   const folders = path.split("/").map(splitNameWords);
   const names = folders.map((it) => it.join("-"));
-  const found = folders.flatMap((words, index) => {
+  const candidates = folders.flatMap((words, index) => {
     const word = findStageWord(words);
-    const isWhole = word !== undefined && toStagePattern(word) === "*";
-    // In `overlays/shop`, only `shop` can name the app, so it is not taken for a stage.
-    const isInParent =
-      stageParents.has(names[index - 1] ?? "") && names.some((it, other) => other !== index && !genericFolders.has(it));
-    if (isWhole) return [{ index, place: word.rank, pattern: "*", weight: 3 + Number(word.isCertain) }];
-    if (isInParent && word?.isCertain !== true)
-      return [{ index, place: word?.rank ?? unknownStageRank, pattern: "*", weight: 1 }];
-    return word ? [{ index, place: word.rank, pattern: toStagePattern(word), weight: 2 * Number(word.isCertain) }] : [];
+    // The whole name is a stage, as in `prod` or `prod-eu`.
+    if (word !== undefined && toStagePattern(word) === "*")
+      return [{ index, rank: word.rank, pattern: "*", weight: word.isCertain ? 4 : 3 }];
+    // A part of the name is certainly a stage, as in `shop-prod`.
+    if (word?.isCertain === true) return [{ index, rank: word.rank, pattern: toStagePattern(word), weight: 2 }];
+    // The parent holds stages, as in `shop/overlays/blue`. But in `overlays/shop`, only `shop` can name the app.
+    const isInStageParent = stageParents.has(names[index - 1] ?? "");
+    if (isInStageParent && names.some((it, other) => other !== index && !genericFolders.has(it)))
+      return [{ index, rank: word?.rank ?? unknownStageRank, pattern: "*", weight: 1 }];
+    // A part of the name may be a stage, as in `dev-portal`.
+    return word === undefined ? [] : [{ index, rank: word.rank, pattern: toStagePattern(word), weight: 0 }];
   });
-  const best = found.sort((one, other) => one.weight - other.weight).at(-1);
+  const best = candidates.sort((one, other) => one.weight - other.weight).at(-1);
   if (best === undefined) return undefined;
-  const isKept = (index: number) => index === best.index || stripTrailingRegion(folders[index] ?? []).length > 0;
-  const kept = names.with(best.index, best.pattern).filter((_, index) => isKept(index));
-  return { rank: best.place, pattern: kept.join("/") };
+  const isOnlyRegion = (index: number) => stripTrailingRegion(folders[index] ?? []).length === 0;
+  const kept = names.with(best.index, best.pattern).filter((_, index) => index === best.index || !isOnlyRegion(index));
+  return { rank: best.rank, pattern: kept.join("/") };
 }
 
 /** The last folder of a path that can name an app, without a stage; "" if there is none. */

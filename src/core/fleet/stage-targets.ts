@@ -22,7 +22,8 @@ export function readStageTargets(spec: RawObject): Pick<BundleRecord, "stageTarg
 
 /** undefined for a target that selects every cluster, or that selects by the labels of groups, which are not kept. */
 function readClusterCriteria(target: RawObject): Omit<StageTarget, "stage" | "isCustomization"> | undefined {
-  const [clusterName, clusterGroup] = [toName(target["clusterName"]), toName(target["clusterGroup"])];
+  const clusterName = toName(target["clusterName"]);
+  const clusterGroup = toName(target["clusterGroup"]);
   const clusterSelector = parseClusterSelector(target["clusterSelector"] ?? {});
   if (clusterSelector === null || parseClusterSelector(target["clusterGroupSelector"]) !== null) return undefined;
   const { matchLabels = {}, matchExpressions = [] } = clusterSelector;

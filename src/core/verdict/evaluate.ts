@@ -73,7 +73,7 @@ export function evaluateTargets(
       const evaluateAlone = (bundle: BundleRecord) => {
         if (!resultsByBundle.has(bundle)) resultsByBundle.set(bundle, evaluateScopes(narrowToBundle(bundle), now));
         const { rollout, wakeAtMs = Infinity } = resultsByBundle.get(bundle)?.[index]?.evaluation ?? {};
-        timer.hasPassed(wakeAtMs);
+        timer.wakeAt(wakeAtMs);
         return rollout;
       };
 
@@ -123,8 +123,8 @@ function evaluateScope(
     isDeployed: findings.reasons.length === 0,
     hasSettled: () => timer.hasPassed(findings.settlingSinceMs + timing.settleMs),
   });
-  if (memory.rejected !== null) timer.hasPassed(memory.rejected.sinceMs + limits.rejectedMs);
-  if (memory.job.outcome === "notSeen") timer.hasPassed(memory.startedMs + limits.watchLagMs);
+  if (memory.rejected !== null) timer.wakeAt(memory.rejected.sinceMs + limits.rejectedMs);
+  if (memory.job.outcome === "notSeen") timer.wakeAt(memory.startedMs + limits.watchLagMs);
   const confirming = phase === "deploying" && findings.reasons.length === 0;
   const remedies = phase === "ready" ? [] : buildRemedies(tally.evaluated);
   const previous = phase === "failed" ? findStillRunningCommit(scope, timer) : undefined;

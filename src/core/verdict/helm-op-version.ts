@@ -15,7 +15,8 @@ export function applyClusterVersions(
   const { gitRepo, key, phase, failure, target } = rollout;
   if (getHelmOpName(gitRepo.name) === null) return rollout;
   // If no cluster has failed, the failure is about a version that did not reach the clusters.
-  if (failure !== null && failure.kind !== "cluster" && (failure.kind !== "deadline" || failing.length === 0)) return rollout;
+  const hasClusterFailed = failure?.kind === "cluster" || (failure?.kind === "deadline" && failing.length > 0);
+  if (failure !== null && !hasClusterFailed) return rollout;
   const deployments =
     failure === null
       ? [...view.bundleDeployments.values()].filter((it) => matchTarget(it)?.target === target)

@@ -7,14 +7,19 @@ export class WakeTimer {
     this.now = now;
   }
 
-  /** The earliest checked deadline that has not passed; Infinity if none. */
+  /** The earliest recorded deadline that has not passed; Infinity if none. */
   get nextMs(): number {
     return this.#nextMs;
   }
 
+  /** Like `wakeAt`, and returns true if the deadline has passed. */
   hasPassed(atMs: number): boolean {
-    if (atMs <= this.now) return true;
-    if (atMs < this.#nextMs) this.#nextMs = atMs;
-    return false;
+    this.wakeAt(atMs);
+    return atMs <= this.now;
+  }
+
+  /** Records a deadline, unless it has passed. */
+  wakeAt(atMs: number): void {
+    if (atMs > this.now && atMs < this.#nextMs) this.#nextMs = atMs;
   }
 }

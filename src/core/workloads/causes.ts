@@ -8,7 +8,7 @@ import type { Reason, Rollout, TargetBundle, BundleProblem } from "../verdict/ro
 import { getRancherId, buildRancherPageUrl } from "./access.ts";
 import type { PodCause } from "./pod-cause.ts";
 import { type SamplingContext, compareByCluster, isInAllowedWorkspace, sampleWorkload } from "./sample.ts";
-import { isSameDeployment } from "./workload-reads.ts";
+import { type WorkloadQuery, isSameDeployment } from "./workload-reads.ts";
 import { type Workload, findReportedWorkload } from "./workload.ts";
 
 /**
@@ -41,28 +41,35 @@ export function listUnreadyWorkloads(
   return [...byWorkload].slice(0, workloadsMax).map(([name, clusters]) => {
     const { timer } = context;
     const sinceMs = clusters.reduce((ms, it) => Math.min(ms, getBrokenMs(it)), Infinity);
-    // In a rollout from cluster to cluster, the Pods that have waited longest are the least likely to be just starting.
-    const lateness = (it: EvaluatedDeployment) => Math.floor((getBrokenMs(it) - sinceMs) / causeKnownMs);
-    const candidates = () => clusters.toSorted((one, other) => lateness(one) - lateness(other));
-    // A crash loop begins with outages of a few seconds, so content that has run is read at once.
-    const canRead = (it: EvaluatedDeployment) => it.assignment.hasRun || timer.hasPassed(getBrokenMs(it) + firstReadMs);
-    const key = `${bundle.facts.name} ${bundle.facts.revision} ${name}`;
-    const found = sampleWorkload({ purpose: "cause", key, candidates, canRead }, context);
+    const found = sampleCause({ key: `${bundle.facts.name} ${bundle.facts.revision} ${name}`, clusters, sinceMs }, context);
     // A cause ends when its cluster has other work, or has been ready for longer than a crashing Pod is.
-    const read = own.find(
+    const sampled = own.find(
       (it) => isSameDeployment(it.deployment, found?.deployment) && !timer.hasPassed(it.assignment.health.okMs + firstReadMs),
     );
-    const { deployment } = (read ?? clusters[0]) as EvaluatedDeployment;
-    const named = findReportedWorkload(deployment);
+    const { deployment } = (sampled ?? clusters[0]) as EvaluatedDeployment;
+    const reported = findReportedWorkload(deployment);
     // A Pod that may only be starting is named when a comment first reports that the rollout is slow.
     const slowMs = Math.min(sinceMs + slowStartMs, Math.max(rollout.startedMs + slowStartMs, sinceMs + waitCauseMinMs));
     const shouldReport = ({ kind, workload, isCrashLoop }: PodCause) => {
       if (kind !== "slow") return isCrashLoop === true || timer.hasPassed(sinceMs + firstReadMs);
-      return workload.name === named?.name && (bundle.phase === "failed" || timer.hasPassed(slowMs));
+      return workload.name === reported?.name && (bundle.phase === "failed" || timer.hasPassed(slowMs));
     };
-    const cause = read && found?.cause && shouldReport(found.cause) ? found.cause : undefined;
-    return { bundle, clusters, cause, url: getWorkloadUrl(cause?.workload ?? named, deployment, context) };
+    const cause = sampled && found?.cause && shouldReport(found.cause) ? found.cause : undefined;
+    return { bundle, clusters, cause, url: getWorkloadUrl(cause?.workload ?? reported, deployment, context) };
   });
+}
+
+/** The last result of reading the Pods on one of `clusters`. `sinceMs`: when the first of them became unready. */
+function sampleCause(
+  { key, clusters, sinceMs }: { key: string; clusters: readonly EvaluatedDeployment[]; sinceMs: number },
+  context: SamplingContext,
+): WorkloadQuery["found"] {
+  // In a rollout from cluster to cluster, the Pods that have waited longest are the least likely to be just starting.
+  const getRank = (it: EvaluatedDeployment) => Math.floor((getBrokenMs(it) - sinceMs) / causeKnownMs);
+  const candidates = () => clusters.toSorted((one, other) => getRank(one) - getRank(other));
+  // A crash loop begins with outages of a few seconds, so content that has run is read at once.
+  const canRead = (it: EvaluatedDeployment) => it.assignment.hasRun || context.timer.hasPassed(getBrokenMs(it) + firstReadMs);
+  return sampleWorkload({ purpose: "cause", key, candidates, canRead }, context);
 }
 
 /**
@@ -88,7 +95,8 @@ function getWorkloadUrl(
   deployment: BundleDeploymentRecord,
   { reads, view, inventory }: SamplingContext,
 ): string | undefined {
-  const [{ rancherUrl }, cluster] = [reads.access, view.getCluster(deployment)];
+  const { rancherUrl } = reads.access;
+  const cluster = view.getCluster(deployment);
   const id = rancherUrl === "" || cluster === null ? "" : getRancherId(cluster, inventory.clusters());
   return workload === undefined || id === "" ? undefined : buildRancherPageUrl(workload, rancherUrl, id);
 }

@@ -31,8 +31,8 @@ function listContainers(pod: unknown): readonly Container[] {
   return ["initContainer", "container"].flatMap((field) =>
     getObjectsAt(pod, `status.${field}Statuses`).map((status): Container => {
       const spec = getObjectsAt(pod, `spec.${field}s`).find((it) => it["name"] === status["name"]) ?? {};
-      const role = field === "container" ? field : spec["restartPolicy"] === "Always" ? "sidecar" : "init container";
-      return { role, spec, status, pod };
+      const initRole = spec["restartPolicy"] === "Always" ? "sidecar" : "init container";
+      return { role: field === "container" ? "container" : initRole, spec, status, pod };
     }),
   );
 }
@@ -79,7 +79,8 @@ function diagnoseExited(container: Container, formatter: FindingFormatter): PodF
   const ended = getField(status, "state.terminated") ?? getField(status, "lastState.terminated");
   if (ended === undefined || hasRecovered(container)) return undefined;
   const { reason, message } = toObject(ended);
-  const [restarts, exitCode] = [toNumber(status["restartCount"]), toNumber(getField(ended, "exitCode"))];
+  const restarts = toNumber(status["restartCount"]);
+  const exitCode = toNumber(getField(ended, "exitCode"));
   const ranMs = parseTimeMs(getField(ended, "finishedAt")) - parseTimeMs(getField(ended, "startedAt"));
   const loop = restarts > 0 && ranMs < limits.steadyMaxMs && ({ isCrashLoop: true } as const);
   if (reason === "OOMKilled") return { ...buildMemoryFinding("OOMKilled", spec, formatter), ...loop };

@@ -19,7 +19,7 @@ export interface FindingFormatter {
 }
 
 /** A pattern in a message, Signalman's text for it, and the kind if it is not the default. */
-export type MessagePattern = readonly [pattern: RegExp, words: string, kind?: PodFinding["kind"]];
+export type MessagePattern = readonly [pattern: RegExp, text: string, kind?: PodFinding["kind"]];
 
 export const quoteMax = 100;
 /** Messages can be long: the kubelet joins one error for each credential, and a scheduler may list hundreds of taints. */

@@ -32,16 +32,15 @@ export function sampleRunningImages(
   ] as unknown as SameIdDeployments[];
   const byVariant = [...Map.groupBy(byId, ([it]) => it.deployment.variant).values()];
   if (byVariant.length > sampledIdsMax) return undefined;
-  const chosen = [...byVariant.flatMap((it) => it.slice(0, 1)), ...byVariant.flatMap((it) => it.slice(1))].slice(
-    0,
-    sampledIdsMax,
-  );
+  // One id of each variant comes first, so that the limit excludes no variant.
+  const ordered = [...byVariant.flatMap((it) => it.slice(0, 1)), ...byVariant.flatMap((it) => it.slice(1))];
+  const chosen = ordered.slice(0, sampledIdsMax);
   const read = chosen.flatMap((it) => sampleImages(it, context) ?? []);
   // If the ids that were read have different images, nothing is known about the ids that were not read.
-  const agree = read.every((one) =>
+  const haveSameImages = read.every((one) =>
     read.every((other) => one.variant !== other.variant || isSameValue(one.images, other.images)),
   );
-  return read.length === chosen.length && (chosen.length === byId.length || agree) ? read : undefined;
+  return read.length === chosen.length && (chosen.length === byId.length || haveSameImages) ? read : undefined;
 }
 
 function sampleImages(clusters: SameIdDeployments, context: SamplingContext): RunningImages | undefined {

@@ -36,6 +36,7 @@ export function sampleWorkload(
   const all = filterCoveredOrAll(allowed, context).filter(canRead);
   // The cluster of the last result is read again, or each read would change the text.
   const same = query.misses === 0 ? all.find((it) => it.deployment.uid === query.found?.deployment.uid) : undefined;
+  // Each read that finds nothing moves on to the next of the first few clusters.
   const { deployment } = same ?? all[query.misses % Math.min(all.length, triedClustersMax)] ?? {};
   const cluster = deployment && view.getCluster(deployment);
   if (cluster)
@@ -59,7 +60,10 @@ function filterCoveredOrAll(
   all: readonly EvaluatedDeployment[],
   { reads, view }: SamplingContext,
 ): readonly EvaluatedDeployment[] {
-  const covered = all.filter(({ deployment }) => [view.getCluster(deployment)].some((it) => it && reads.access.covers?.(it)));
+  const covered = all.filter(({ deployment }) => {
+    const cluster = view.getCluster(deployment);
+    return cluster !== null && reads.access.covers?.(cluster);
+  });
   return covered.length > 0 ? covered : all;
 }
 

@@ -59,7 +59,8 @@ export function readResourceError(
 /** Two errors of one object in one text, with at most one hint. Either may be empty. */
 export function joinErrors(first: ErrorText, second: ErrorText): ErrorText {
   if (first === noError || second === noError) return first || second;
-  const [[one, hint], [other, otherHint]] = [splitKubectlHint(first), splitKubectlHint(second)];
+  const [one, hint] = splitKubectlHint(first);
+  const [other, otherHint] = splitKubectlHint(second);
   return (sanitizeText(`${one}; ${other}`, limits.conditionMessageMax) + (hint || otherHint)) as ErrorText;
 }
 

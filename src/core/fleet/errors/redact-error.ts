@@ -100,8 +100,8 @@ function findNextStart({ text, freeTextStart }: RedactionInput, { end, isBeforeV
     if (matchAt(resumePoint, text, index) !== undefined) return { index, safe: safePattern };
     if (index < valueEnd) continue;
     const safe = matchAt(index < freeTextStart ? safeAfterUnknownWord : safeInFreeText, text, index);
-    if (safe === undefined ? beginsSentence(text, index) : !/^"?\[withheld/.test(safe))
-      return { index, safe: safeAfterUnknownWord };
+    const canResume = safe === undefined ? beginsSentence(text, index) : !/^"?\[withheld/.test(safe);
+    if (canResume) return { index, safe: safeAfterUnknownWord };
     const isUnquoted = matchAt(beforeUnquotedValue, text, index) !== undefined;
     valueEnd = isUnquoted ? text.length : index + (matchAt(quotedInWord, text, index)?.length ?? 0);
   }
@@ -117,6 +117,7 @@ function beginsSentence(text: string, start: number): boolean {
   if (!isPredicate && matchAt(clauseStart, text, start) === undefined) return false;
   for (let index = start, count = 1; count <= sentenceWordsMin; count += 1) {
     const found = matchKnownWord(text, index);
+    // Two known words are enough before a parenthesis or a safe pattern, and at the end of a clause.
     if (found === undefined)
       return count > 2 && (text[index] === "(" || matchAt(safeAfterUnknownWord, text, index) !== undefined);
     index += found.length + 1;

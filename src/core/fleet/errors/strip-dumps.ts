@@ -43,12 +43,14 @@ export function stripDumps(error: string): string {
     const start = dumpStart.exec(error)?.index;
     if (start === undefined) break;
     const plainEnd = findMatchEnd(plainValue, error, start);
-    kept += plainEnd === start ? error.slice(end, start) + dumpPlaceholder : error.slice(end, plainEnd);
-    end = plainEnd === start ? findDumpEnd(error, findMatchEnd(mapType, error, start)) : plainEnd;
+    const isDump = plainEnd === start;
+    kept += isDump ? error.slice(end, start) + dumpPlaceholder : error.slice(end, plainEnd);
+    end = isDump ? findDumpEnd(error, findMatchEnd(mapType, error, start)) : plainEnd;
   }
   return (kept + error.slice(end)).replace(yamlDump, dumpPlaceholder).replace(diff, `\n${dumpPlaceholder}`);
 }
 
+/** `start` if the pattern does not match there. */
 function findMatchEnd(pattern: RegExp, text: string, start: number): number {
   pattern.lastIndex = start;
   return pattern.test(text) ? pattern.lastIndex : start;
@@ -69,6 +71,7 @@ function findDumpEnd(text: string, start: number): number {
     if (character === '"' && isInQuotes && backslashes % 2 === 0 && /[:,\s\]]/.test(text[index + 1] ?? " ")) return index;
     if (character === '"') {
       escapes ??= backslashes;
+      // With `escapes` 0, a quote after 0, 2, 4… backslashes opens or closes a string. With 1, a quote after 1, 5, 9… does.
       if (backslashes % (2 * escapes + 2) === escapes) isQuoted = !isQuoted;
     } else if (!isQuoted && "{[".includes(character)) depth += 1;
     else if (!isQuoted && "}]".includes(character)) {

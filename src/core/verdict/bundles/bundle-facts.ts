@@ -111,9 +111,9 @@ function getContent(bundle: BundleRecord, summary: DeploymentSummary, evaluated:
   const cached = contentCache.get(bundle) ?? [];
   const found = cached.find((it) => it.isBlocked === isBlocked && isSameSummary(it.summary, summary));
   if (found !== undefined) return found.content;
-  const each = [...summary.variants].sort().map((it) => [it, getByVariant(bundle.versions, it) ?? []] as const);
-  const differs = each.some(([, it]) => !isSameValue(it, each[0]?.[1]));
-  const byVariant = differs ? { byVariant: Object.fromEntries(each) } : {};
+  const entries = [...summary.variants].sort().map((it) => [it, getByVariant(bundle.versions, it) ?? []] as const);
+  const variantsDiffer = entries.some(([, it]) => !isSameValue(it, entries[0]?.[1]));
+  const byVariant = variantsDiffer ? { byVariant: Object.fromEntries(entries) } : {};
   const content = { digest: computeDigest(bundle, summary, isBlocked), ...computeVersions(bundle, summary), ...byVariant };
   // A template can give each cluster an id of its own. Such summaries are too large to cache.
   if (summary.byId.size <= contentCacheMax)

@@ -12,12 +12,10 @@ export function isInSelection(selection: ClusterSelection | undefined, cluster: 
 
 function getStageFilter(selection: ClusterSelection, stage: string): ClusterFilter {
   if (stage === "") return selection;
-  return (
-    selection.partly?.find((it) => it.stage === stage) ?? {
-      clusters: [],
-      isExcept: selection.stages.includes(stage) || undefined,
-    }
-  );
+  const partial = selection.partly?.find((it) => it.stage === stage);
+  if (partial !== undefined) return partial;
+  // The whole stage is selected ("all except none"), or none of it.
+  return { clusters: [], isExcept: selection.stages.includes(stage) || undefined };
 }
 
 function matchesFilter({ clusters, isExcept }: ClusterFilter, name: string): boolean {
@@ -28,9 +26,10 @@ function matchesFilter({ clusters, isExcept }: ClusterFilter, name: string): boo
 export function maySelectionsOverlap(one: ClusterSelection | undefined, other: ClusterSelection | undefined): boolean {
   if (one === undefined || other === undefined) return true;
   return ["", ...one.stages].some((stage) => {
-    const [first, second] = [getStageFilter(one, stage), getStageFilter(other, stage)];
-    const [listing, rest] = first.isExcept ? [second, first] : [first, second];
-    return listing.isExcept === true || listing.clusters.some((it) => matchesFilter(rest, it));
+    const first = getStageFilter(one, stage);
+    const second = getStageFilter(other, stage);
+    if (!first.isExcept) return first.clusters.some((it) => matchesFilter(second, it));
+    return second.isExcept === true || second.clusters.some((it) => matchesFilter(first, it));
   });
 }
 
@@ -44,11 +43,11 @@ export function toClusterSelection(
   const byStage = Map.groupBy(bundle.clusters(), (it) => getClusterStageName(it.stage));
   const buildFilter = (stage: string): ClusterFilter => {
     const all = byStage.get(stage) ?? [];
-    const isExcept = 2 * all.filter((it) => selected.has(it)).length > all.length;
-    return {
-      clusters: all.flatMap((it) => (selected.has(it) === isExcept ? [] : it.name)).sort(),
-      ...(isExcept && { isExcept }),
-    };
+    const inside = all.filter((it) => selected.has(it));
+    // The filter lists the smaller side: for 9 of 10 clusters, it lists the tenth as an exception.
+    const isExcept = 2 * inside.length > all.length;
+    const listed = isExcept ? all.filter((it) => !selected.has(it)) : inside;
+    return { clusters: listed.map((it) => it.name).sort(), ...(isExcept && { isExcept }) };
   };
   const stages = [...new Set(some.map((it) => getClusterStageName(it.stage)))].filter(Boolean).sort();
   const partly = stages.map((stage) => ({ stage, ...buildFilter(stage) })).filter((it) => it.clusters.length > 0);
@@ -98,8 +97,7 @@ export function selectChangedClusters(
   before: BundleFacts | undefined,
   bundle: Pick<TargetBundle, "facts" | "clusters"> | undefined,
 ): ClusterSelection | undefined {
-  const touched = bundle === undefined ? [] : listTouchedClusters(before, bundle);
-  return bundle !== undefined && touched.length > 0
-    ? toClusterSelection(touched.flat(), bundle)
-    : findRemovedStages(before, bundle);
+  if (bundle === undefined) return findRemovedStages(before, bundle);
+  const touched = listTouchedClusters(before, bundle);
+  return touched.length > 0 ? toClusterSelection(touched.flat(), bundle) : findRemovedStages(before, bundle);
 }

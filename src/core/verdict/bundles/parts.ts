@@ -73,15 +73,17 @@ function splitByContent(evaluated: DeploymentGroup, whole: BundlePart): readonly
   ];
   for (const getKey of keys) {
     const groups = [...Map.groupBy(evaluated, getKey)];
-    const [rest = [], ...others] = groups.length > limits.listedClustersMax ? [] : sortLargestFirst(groups);
-    if (rest.length === 0 || evaluated.length - rest.length > listedClustersMax) continue;
+    if (groups.length > limits.listedClustersMax) continue;
+    // The largest part lists no clusters: it has all that the other parts do not list.
+    const [largest, ...others] = sortLargestFirst(groups);
+    if (largest === undefined || evaluated.length - largest.length > listedClustersMax) continue;
     const listed = others.map((own) => ({ part: { ...whole, clusters: own.map((it) => it.cluster).sort() }, evaluated: own }));
-    return [...listed, { part: whole, evaluated: rest }];
+    return [...listed, { part: whole, evaluated: largest }];
   }
   return [{ part: whole, evaluated }];
 }
 
-function sortLargestFirst(groups: readonly (readonly [key: string, judged: DeploymentGroup])[]): readonly DeploymentGroup[] {
+function sortLargestFirst(groups: readonly (readonly [key: string, evaluated: DeploymentGroup])[]): readonly DeploymentGroup[] {
   const sorted = groups.toSorted(([key, one], [otherKey, other]) => other.length - one.length || (key < otherKey ? -1 : 1));
   return sorted.map(([, it]) => it);
 }

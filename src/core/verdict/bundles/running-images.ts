@@ -31,11 +31,12 @@ export function addRunningImages({ facts, clusters }: TargetBundle, running: rea
   const parts = facts.parts.map((part) => {
     const own = byPart.get(part) ?? [];
     const [cluster = ""] = own.map((it) => it.name).sort();
-    const kinds = new Map(own.map((it) => [`${it.variant} ${it.stagedDeploymentId}`, it]));
-    const read = [...new Set([...kinds.values()].map((it) => findClusterImages(running, it)))];
+    const byContent = new Map(own.map((it) => [`${it.variant} ${it.stagedDeploymentId}`, it]));
+    const results = new Set([...byContent.values()].map((it) => findClusterImages(running, it)));
+    const read = [...results].filter((it) => it !== undefined);
+    if (read.length === 0) return part;
     // A part that shares its content with another part may have been read on a cluster of that one.
-    const named = read.flatMap((it) => (it === undefined ? [] : read.length === 1 ? { ...it, cluster } : it));
-    return named.length === 0 ? part : { ...part, running: named };
+    return { ...part, running: results.size === 1 ? read.map((it) => ({ ...it, cluster })) : read };
   });
   return { ...facts, running, parts };
 }
@@ -45,9 +46,8 @@ function findClusterImages(
   { variant, stagedDeploymentId }: BundleOnCluster,
 ): RunningImages | undefined {
   const sameVariant = running.filter((it) => it.variant === variant);
-  return (
-    (sameVariant.length > 1 ? sameVariant.find((it) => it.id === toShortHash(stagedDeploymentId)) : undefined) ?? sameVariant[0]
-  );
+  if (sameVariant.length <= 1) return sameVariant[0];
+  return sameVariant.find((it) => it.id === toShortHash(stagedDeploymentId)) ?? sameVariant[0];
 }
 
 /** A bundle's versions on `cluster`, if `facts.running` names that cluster. Otherwise its versions on the whole target. */
@@ -94,7 +94,7 @@ export function confirmImageChanges(change: BundleChange, facts: BundleFacts | u
   return distinct.length === 0 ? others : { ...others, images: distinct };
 }
 
-/** `after` may list several versions, and may be cut. */
+/** `after` may list several versions, and may be truncated. */
 function isListedIn(after: string, { version }: Version): boolean {
   return after.split(", ").some((it) => (it.endsWith("…") ? version.startsWith(it.slice(0, -1)) : it === version));
 }

@@ -33,6 +33,7 @@ export const updatingVerdict: Verdict = {
   showsError: false,
   failedMs: Infinity,
 };
+
 interface VerdictInput {
   readonly health: ObjectHealth;
   readonly bundleName: string;
@@ -72,21 +73,22 @@ function evaluateAgentProblem(input: VerdictInput, { isError }: { isError: boole
   const isUnproven = !isError && mayHaveGoneOffline(input);
   if (isOffline(input, { isUnproven }, timer))
     return { ...waiting, status: "offline", showsError: !isUnproven && !health.isReduced };
-  // Sets a wake time, because no object changes when `agentWorkMs` is over (track-responses.ts).
-  if (code === "AwaitingAgent") timer.hasPassed(health.brokenMs + agentWorkMs);
+  // No object changes when `agentWorkMs` is over (track-responses.ts).
+  if (code === "AwaitingAgent") timer.wakeAt(health.brokenMs + agentWorkMs);
   if (health.isReduced) return tolerated;
   // This wait needs no wake time, because the agent's next check-in causes a new verdict.
   if (isUnproven) return waiting;
   if (startingMs !== Infinity && !timer.hasPassed(startingMs + newClusterGraceMs)) return tolerated;
-  const ownMs = isError ? getErrorDeadlineMs(health, scope) : getWorkDeadlineMs(health, cluster, scope);
-  const atMs = code === "NotReady" ? Math.min(ownMs, getRelapseDeadlineMs(health, scope.timing.notReadyDeadlineMs)) : ownMs;
-  if (!timer.hasPassed(atMs)) return isError ? { ...updatingVerdict, showsError: true } : updatingVerdict;
+  const deadlineMs = isError ? getErrorDeadlineMs(health, scope) : getWorkDeadlineMs(health, cluster, scope);
+  const failsAtMs =
+    code === "NotReady" ? Math.min(deadlineMs, getRelapseDeadlineMs(health, scope.timing.notReadyDeadlineMs)) : deadlineMs;
+  if (!timer.hasPassed(failsAtMs)) return isError ? { ...updatingVerdict, showsError: true } : updatingVerdict;
   return {
     ...updatingVerdict,
     status: "failed",
     isOverdue: !isError && code !== "NotReady",
     showsError: isError,
-    failedMs: atMs,
+    failedMs: failsAtMs,
   };
 }
 

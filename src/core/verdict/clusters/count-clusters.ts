@@ -37,13 +37,16 @@ export function listClusterVerdicts(
 }
 
 function findWorstByCluster(evaluated: readonly ClusterEvaluation[], failing: ReadonlySet<ClusterEvaluation>) {
-  const getStatus = (it: ClusterEvaluation): Status =>
-    failing.size > 0 && failing.has(it) ? "failed" : hasCommitLabel(it) ? it.verdict.status : "updating";
+  const getStatus = (it: ClusterEvaluation): Status => {
+    if (failing.size > 0 && failing.has(it)) return "failed";
+    return hasCommitLabel(it) ? it.verdict.status : "updating";
+  };
   const clusters = new Map<string, ClusterEvaluation>();
   for (const it of evaluated) {
     const worst = clusters.get(it.clusterId);
     if (worst === undefined || severity[getStatus(it)] > severity[getStatus(worst)]) clusters.set(it.clusterId, it);
   }
+  // See `ClusterEvaluation.clusterId`.
   clusters.delete("");
   return { clusters, getStatus };
 }

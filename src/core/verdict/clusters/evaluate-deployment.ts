@@ -49,14 +49,9 @@ export interface EvaluatedDeployment extends ClusterEvaluation, Blame {
 
 /** A BundleDeployment that Fleet has not created yet, or whose Cluster was not seen yet. */
 export function evaluateAbsent(about: Pick<Reason, "bundle" | "cluster" | "sinceMs">, waitsFor: ClusterWait): ClusterEvaluation {
-  const reason: Reason = {
-    code: "ClusterMissing",
-    bundle: about.bundle,
-    cluster: about.cluster,
-    message: "",
-    sinceMs: about.sinceMs,
-  };
-  return { cluster: about.cluster, clusterId: "", labelledMs: Infinity, verdict: updatingVerdict, reason, waitsFor };
+  const { bundle, cluster, sinceMs } = about;
+  const reason: Reason = { code: "ClusterMissing", bundle, cluster, message: "", sinceMs };
+  return { cluster, clusterId: "", labelledMs: Infinity, verdict: updatingVerdict, reason, waitsFor };
 }
 
 /** Evaluates one BundleDeployment alone. `waitsFor` depends on the other BundleDeployments, so `addWaits` sets it later. */
@@ -80,6 +75,7 @@ export function evaluateDeployment(
   const sinceMs = health.errorMs === Infinity ? Math.max(health.brokenMs, reconnectedMs) : health.errorMs;
   // A new `dependsOn` changes no id, so only the Bundle's assignment shows which commit introduced it.
   const cause = changedBy || (isMissingDependency(health) ? (getBundleAssignment(scope, bundle)?.givenBy ?? "") : "");
+  // No commit is blamed for a bundle that has never started on a new cluster.
   const blame =
     startingMs !== Infinity && verdict.status === "failed"
       ? { preexistingSinceMs: startingMs, causeCommit: noCauseCommit }

@@ -13,7 +13,7 @@ export class EvaluationCache {
   /** Like `evaluateDeployment`. `index` is the BundleDeployment's position in the GitRepo's view. */
   evaluate(index: number, subject: Parameters<typeof evaluateDeployment>[0], timer: WakeTimer): EvaluatedDeployment {
     const evaluated = (this.#cached[index] ??= evaluateDeployment(subject, this.#timer));
-    timer.hasPassed(this.#timer.nextMs);
+    timer.wakeAt(this.#timer.nextMs);
     return evaluated;
   }
 }

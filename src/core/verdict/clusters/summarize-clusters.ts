@@ -60,8 +60,8 @@ export function summarizeClusters(
   const missingDeployments = new MissingDeployments(partition, blockers);
   const explained = byScope.map((it) => ({ ...it, evaluated: addWaits(it, blockers) }));
   const allScopes = explained.map((it) => it.evaluated);
-  const emptied = new Set([...memory.removed.clusters.values()].map((it) => matchTarget(it)?.target));
-  return explained.map(({ scope, alarm: timer, evaluated: all, movedMs }) => {
+  const targetsWithRemovals = new Set([...memory.removed.clusters.values()].map((it) => matchTarget(it)?.target));
+  return explained.map(({ scope, timer, evaluated: all, movedMs }) => {
     const failing = selectFailing(all.filter(hasCommitLabel), { scope, timer });
     const absent = missingDeployments.evaluate(scope.target);
     const counts = countClusters([...absent, ...all], new Set(failing));
@@ -78,7 +78,7 @@ export function summarizeClusters(
       waiting: limitPerReasonCode([...missing, ...unmatched, ...evaluated.filter((it) => it.preexistingSinceMs === Infinity)]),
       preexisting: limitPerReasonCode(evaluated.filter((it) => it.preexistingSinceMs !== Infinity)),
       okMs: Math.max(presentOkMs, getAllOkSinceMs(missing), memory.countedMs),
-      change: memory.isChangedEverywhere || emptied.has(scope.target) ? "own" : getChangeOrigin(evaluated, scope),
+      change: memory.isChangedEverywhere || targetsWithRemovals.has(scope.target) ? "own" : getChangeOrigin(evaluated, scope),
       allScopes,
     };
     return { scope, timer, tally };
@@ -93,7 +93,7 @@ function evaluateByScope(
 ) {
   const byScope = scopes.map(({ scope, timer }) => ({
     scope,
-    alarm: timer,
+    timer,
     evaluated: [] as EvaluatedDeployment[],
     movedMs: -Infinity,
   }));
@@ -113,7 +113,7 @@ function evaluateByScope(
     const group = byTarget.get(match.target);
     if (group !== undefined) {
       const subject = { deployment, assignment, scope: group.scope };
-      group.evaluated.push(cache?.evaluate(index, subject, group.alarm) ?? evaluateDeployment(subject, group.alarm));
+      group.evaluated.push(cache?.evaluate(index, subject, group.timer) ?? evaluateDeployment(subject, group.timer));
     }
     if (match.movedMs === -Infinity) continue;
     for (const it of [group, byTarget.get(match.from)]) if (it !== undefined) it.movedMs = Math.max(it.movedMs, match.movedMs);

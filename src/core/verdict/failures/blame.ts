@@ -28,7 +28,8 @@ export function assignBlame(
 ): Blame {
   if (sinceMs === Infinity) return currentCommitBlame;
   const earlier = showsSymptom(assignment) || assignment.health.code === "Modified" ? getRemainingProblem(assignment) : null;
-  if (earlier !== null && earlier.commit !== key?.commit && (earlier.commit !== "" || earlier.sinceMs < commitMs))
+  // A problem that has outlasted the new work is pre-existing if another commit caused it, or none did and it predates this commit.
+  if (earlier !== null && earlier.commit !== key?.commit && (earlier.commit !== noCauseCommit || earlier.sinceMs < commitMs))
     return { preexistingSinceMs: earlier.sinceMs, causeCommit: earlier.commit };
   if (changedBy === key?.commit || sinceMs >= commitMs) return currentCommitBlame;
   return { preexistingSinceMs: sinceMs, causeCommit: changedBy || findEarlierCauseCommit(assignment, key?.commit) };

@@ -50,22 +50,22 @@ function findJobFailure(scope: Scope, { rolloutReasons }: ScopeFindings, timer: 
 
 export function findClusterFailure(scope: Scope, tally: Pick<ClusterTally, "failing" | "evaluated" | "change">): Failure | null {
   const failing = tally.failing.toSorted((one, other) => getRank(one) - getRank(other));
-  const own = failing.filter((it) => it.preexistingSinceMs === Infinity);
-  const ordered = [...own, ...failing.filter((it) => it.preexistingSinceMs !== Infinity)];
-  const reason = ordered[0]?.reason ?? null;
-  if (reason === null) return null;
-  const preexisting = own.length === 0 ? summarizePreexisting(failing, scope.memory) : blameLaterFailure(tally, scope.memory);
-  if ((own.length === 0 ? failing : own).every((it) => it.verdict.isOverdue))
-    return { ...buildDeadlineFailure(scope, reason), ...preexisting };
+  const caused = failing.filter((it) => it.preexistingSinceMs === Infinity);
+  const ordered = [...caused, ...failing.filter((it) => it.preexistingSinceMs !== Infinity)];
+  const firstReason = ordered[0]?.reason ?? null;
+  if (firstReason === null) return null;
+  const origin = caused.length === 0 ? summarizePreexisting(failing, scope.memory) : blameLaterFailure(tally, scope.memory);
+  if ((caused.length === 0 ? failing : caused).every((it) => it.verdict.isOverdue))
+    return { ...buildDeadlineFailure(scope, firstReason), ...origin };
   const clusters = ordered
     .filter((it) => !it.verdict.isOverdue)
     .slice(0, limits.listedClustersMax)
-    .map(({ cluster, deployment, assignment: { health }, reason: own, preexistingSinceMs }) => ({
+    .map(({ cluster, deployment, assignment: { health }, reason, preexistingSinceMs }) => ({
       cluster,
       bundle: deployment.bundleName,
       message: formatHealthMessage({
         ...health,
-        message: own === null || own.code === "ClusterCommit" ? health.message : own.message,
+        message: reason === null || reason.code === "ClusterCommit" ? health.message : reason.message,
         brokenMs: Math.min(health.brokenMs, preexistingSinceMs),
       }),
     }));
@@ -73,7 +73,7 @@ export function findClusterFailure(scope: Scope, tally: Pick<ClusterTally, "fail
   const isOnlyModified = failing.every(
     ({ assignment: { health } }) => health.code === "Modified" && health.okOrModifiedMs !== Infinity,
   );
-  const failure: Failure = { kind: "cluster", message, clusters, ...preexisting };
+  const failure: Failure = { kind: "cluster", message, clusters, ...origin };
   return isOnlyModified ? { ...failure, isOnlyModified } : failure;
 }
 
@@ -132,7 +132,7 @@ function findOverdueReason(
   );
   const candidates = [...findings.rolloutReasons, ...collectReasons(waitingClusters)];
   const isLabelled = !candidates.some((it) => it.code === "BundleCommit" || it.code === "NoBundles");
-  let found: Reason | null = null;
+  let overdue: Reason | null = null;
   for (const candidate of candidates) {
     const { code, sinceMs, bundle } = candidate;
     if (reasonCodes[code].deadline !== "rollout" || broken.has(bundle)) continue;
@@ -141,7 +141,7 @@ function findOverdueReason(
     if (code === "JobNotSeen" && isLabelled) continue;
     if (code === "NoBundles" && memory.appliedMs !== Infinity) continue;
     const isOver = timer.hasPassed(Math.max(sinceMs, memory.progressMs) + timing.notReadyDeadlineMs);
-    if (isOver && (found === null || reasonCodes[code].rank < reasonCodes[found.code].rank)) found = candidate;
+    if (isOver && (overdue === null || reasonCodes[code].rank < reasonCodes[overdue.code].rank)) overdue = candidate;
   }
-  return found;
+  return overdue;
 }

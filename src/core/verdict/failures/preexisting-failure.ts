@@ -29,12 +29,13 @@ export function deferPreexistingFailure(
   // Behind a failed partition, clusters may never get a BundleDeployment.
   const awaitsMissing = tally.missing !== undefined && tally.missing.waitsFor?.on !== "failure" && tally.change === "own";
   const isPropagated = !awaitsMissing && findings.rolloutReasons.every(({ code }) => code === "BundleError");
-  const isStaged = mayRun.length < own.length || [...failed].some((it) => memory.bundlesByName.get(it)?.heldBack);
-  const pending = isStaged ? listPendingWork(scope, { tally, failed }) : [];
+  const isChangeBlocked = mayRun.length < own.length;
+  const isAnyHeldBack = isChangeBlocked || [...failed].some((it) => memory.bundlesByName.get(it)?.heldBack);
+  const pending = isAnyHeldBack ? listPendingWork(scope, { tally, failed }) : [];
   const ownOkMs = Math.max(getAllOkSinceMs(mayRun), getAllOkSinceMs(pending), findings.ownBundlesOkMs);
   const settledMs = Math.max(ownOkMs, findings.confirmedMs) + timing.settleMs;
   if (isPropagated && timer.hasPassed(settledMs))
-    return { failure: mayRun.length < own.length ? { ...preexisting, holdsChangeBack: true } : preexisting, isConfirming: false };
+    return { failure: isChangeBlocked ? { ...preexisting, holdsChangeBack: true } : preexisting, isConfirming: false };
   // The commit's own changes can wait for days (a pause, an offline cluster). An unreported failure must not wait that long.
   const isUnreported = tally.failing.length > 0 && tally.failing.every((it) => it.verdict.failedMs > memory.commitMs);
   // The settle time is always waited for. It begins again after a restart, and a restart must not change the failure's text.

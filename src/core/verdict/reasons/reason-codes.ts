@@ -20,7 +20,7 @@ type DeadlineKind =
 interface ReasonTraits {
   /** The sentence after the deadline, if it differs from the usual sentence. */
   readonly overdue?: string;
-  /** "shown": the code starts `Health.errorMs`. "kept": a retry passes through this code, so an earlier error still counts. */
+  /** "shown": the code starts `ObjectHealth.errorMs`. "kept": a retry passes through this code, so an earlier error still counts. */
   readonly error?: "shown" | "kept";
   /** Set if the code proves that the agent has, or had, something to deploy. */
   readonly isWork?: true;

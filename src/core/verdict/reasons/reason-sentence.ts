@@ -30,7 +30,7 @@ export function formatReasonSentence({ code, bundle, cluster }: Reason, terms = 
 }
 
 /**
- * `Fleet has not given the change to the cluster (bundle shop-web, cluster c7)`. Names no duration, so that the text of a failure
+ * `Fleet has not sent the change to the cluster (bundle shop-web, cluster c7)`. Names no duration, so that the text of a failure
  * stays the same and is reported once.
  */
 export function formatOverdueSentence({ code, bundle, cluster, message }: Reason, terms = gitTerms): string {

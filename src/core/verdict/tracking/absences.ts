@@ -36,7 +36,8 @@ export const untargetedKeptMs = 86_400_000;
 
 export const noAbsences: Absences = { deleted: [], untargeted: [] };
 
-const [text, flag] = [z.string(), z.literal(true).optional()];
+const text = z.string();
+const flag = z.literal(true).optional();
 const cluster = { clusterNamespace: text, clusterName: text };
 
 const bundle = z.object({

@@ -227,12 +227,13 @@ export function carryOverAssignment(
   const { changedBy, hasRun, health } = assignment;
   // The watch of BundleDeployments can be ahead of the watch of GitRepos.
   const isAhead = changedBy === to && to !== from;
-  const cameBefore = isRepeat && assignment.staged === "no";
-  const mayBeNext = changedBy === from ? !isConfirmed && !cameBefore : isUnseen;
-  if (mayBeNext && changedBy !== "" && assignment.givenBy === changedBy) assignment.givenBy = to;
-  if (mayBeNext) assignment.changedBy = to;
-  else if (changedBy !== to && (hasRun || health.okOrModifiedMs !== Infinity)) assignment.changedBy = "";
-  if (mayBeNext && to === from) assignment.staged = "unconfirmed";
+  const isFromEarlierAttempt = isRepeat && assignment.staged === "no";
+  const mayBelongToNext = changedBy === from ? !isConfirmed && !isFromEarlierAttempt : isUnseen;
+  if (mayBelongToNext) {
+    if (changedBy !== "" && assignment.givenBy === changedBy) assignment.givenBy = to;
+    assignment.changedBy = to;
+  } else if (changedBy !== to && (hasRun || health.okOrModifiedMs !== Infinity)) assignment.changedBy = "";
+  if (mayBelongToNext && to === from) assignment.staged = "unconfirmed";
   else assignment.staged = isAhead && !hasRun ? "withLabel" : "no";
   assignment.labelledMs = Infinity;
   assignment.hasMoved = false;

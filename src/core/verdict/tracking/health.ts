@@ -176,7 +176,10 @@ export function updateHealth(health: MutableHealth, observation: HealthObservati
 
 /** Modified and reduced resources still serve, so their time does not count for the deadline of another problem. */
 function updateBrokenSince(health: MutableHealth, { isOkOrModified }: HealthObservation, now: number): void {
-  const healthierSinceMs = isOkOrModified ? health.okMs : health.isReduced ? health.okOrModifiedMs : health.servingMs;
+  // The states from best to worst are ok, modified, reduced and down. This is since when the object was in a better one than now.
+  let healthierSinceMs = health.servingMs;
+  if (isOkOrModified) healthierSinceMs = health.okMs;
+  else if (health.isReduced) healthierSinceMs = health.okOrModifiedMs;
   const hasRecovered = now - healthierSinceMs >= limits.steadyMinMs;
   if (health.brokenMs === Infinity || hasRecovered) health.brokenMs = now;
   health.hasBeenOk ||= hasRecovered;

@@ -26,10 +26,14 @@ const causesMax = 20;
 const stagedValues = ["no", "withLabel", "later", "unconfirmed"] as const;
 
 /**
- * Objects in the same state share a row: `KEYS,COMMIT,STAGED`, with indexes into `commits` and `stagedValues`. A problem adds
- * `hasRun`, `unhealthyMs`, the times of `buildProblemRow` counted from the rollout's start, and a 1 if its resources are only
- * modified. Numbers are in base 36; Infinity is empty. After a `;` come `givenBy` as an index and the fields of an earlier
- * problem; both are omitted if they are not set. `errors` joins the `errorKey`s of the problems, and is absent if there are none.
+ * Objects in the same state share a row. Numbers are in base 36, times count from the rollout's start, and Infinity is empty.
+ * - Every row begins with `KEYS,changedBy,staged`: the joined keys, an index into `commits`, and an index into `stagedValues`.
+ * - A problem adds `hasRun,unhealthyMs`. While it shows, it also adds `brokenMs,codeMs,errorMs,permanentMs,givenMs`, and a 1 if
+ *   its resources are only modified (`buildProblemRow`).
+ * - After a `;` come `givenBy` as an index and the fields of an earlier problem, if they are set (`buildRowSuffix`).
+ *
+ * For example, `aaaaaabbbbbb,0,1,0,0,rs,rs,,,;0` has two objects that `commits[0]` changed, and that broke after 1,000 ms (`rs`).
+ * `errors` joins the `errorKey`s of the problems, and is absent if there are none.
  */
 export const storedAssignments = z.object({
   commits: z.array(z.string()),
@@ -57,56 +61,60 @@ function belongsInRow({ assignment }: HealthyRow, { changedBy, staged, givenBy }
   return assignment.changedBy === changedBy && assignment.staged === staged && assignment.givenBy === givenBy;
 }
 
+/** The position of `brokenMs` in `ProblemRow.numbers`. */
+const brokenMsIndex = 3;
+
 /** Serializes the assignments, with the oldest problems first. An object that does not fit counts as changed after a restart. */
 export function serializeAssignments(memory: RolloutMemory, timer: WakeTimer): StoredAssignments {
+  const { startedMs } = memory;
   const commits = listNewestCauses(memory);
-  const indexOf = (commit: string) => (commits.includes(commit) ? commits.indexOf(commit) : commits.push(commit) - 1);
+  const findOrAddCommit = (commit: string) => (commits.includes(commit) ? commits.indexOf(commit) : commits.push(commit) - 1);
   const rows = new Map<string, Row>();
   const errorKeys: string[] = [];
+  // A cache of the last rows without a problem. Most objects have none, and are in one of very few states.
   let healthyRows: readonly HealthyRow[] = [];
-  const add = (assignment: Assignment, uid: string) => {
-    const { key, changedBy, errorKey, problemRow } = assignment;
-    const commit = indexOf(changedBy);
+
+  const findOrAddRow = (assignment: Assignment, commit: number, problem: ProblemRow | undefined): Row => {
     const staged = stagedValues.indexOf(assignment.staged);
-    const problem = hasProblemToStore(assignment, timer) ? (problemRow ?? buildProblemRow(assignment, uid, memory)) : undefined;
-    // Most objects have no problem, and are in one of very few states.
-    const existing =
-      problem === undefined
-        ? healthyRows.find((it) => belongsInRow(it, assignment) && it.commitCount === commits.length)
-        : undefined;
-    if (existing !== undefined) return void existing.row.keys.push(key);
-    const suffix = buildRowSuffix(assignment, {
-      commits,
-      indexOf,
-      isUnhealthy: problem !== undefined,
-      startedMs: memory.startedMs,
-    });
+    const suffix = buildRowSuffix(assignment, { commits, findOrAddCommit, isUnhealthy: problem !== undefined, startedMs });
     const group = `${problem?.group ?? commit * stagedValues.length + staged}${suffix.group}`;
-    let row = rows.get(group);
-    if (row === undefined) {
-      const numbers = [...(problem?.numbers ?? [staged])];
-      row = {
-        keys: [],
-        brokenMs: problem === undefined ? Number.MAX_VALUE : (numbers[3] ?? 0),
-        commit,
-        numbers,
-        suffix: suffix.text,
-      };
-      rows.set(group, row);
-    }
-    row.keys.push(key);
-    if (problem === undefined)
-      return void (healthyRows = [{ assignment, row, commitCount: commits.length }, ...healthyRows.slice(0, 3)]);
-    errorKeys.push(errorKey);
+    const existing = rows.get(group);
+    if (existing !== undefined) return existing;
+    const numbers = [...(problem?.numbers ?? [staged])];
+    const brokenMs = problem === undefined ? Number.MAX_VALUE : (numbers[brokenMsIndex] ?? 0);
+    const row: Row = { keys: [], brokenMs, commit, numbers, suffix: suffix.text };
+    rows.set(group, row);
+    return row;
+  };
+  const addHealthy = (assignment: Assignment, commit: number) => {
+    const cached = healthyRows.find((it) => belongsInRow(it, assignment) && it.commitCount === commits.length);
+    const row = cached?.row ?? findOrAddRow(assignment, commit, undefined);
+    row.keys.push(assignment.key);
+    if (cached === undefined) healthyRows = [{ assignment, row, commitCount: commits.length }, ...healthyRows.slice(0, 3)];
+  };
+  const addUnhealthy = (assignment: Assignment, commit: number, problem: ProblemRow) => {
+    const { keys, numbers } = findOrAddRow(assignment, commit, problem);
+    keys.push(assignment.key);
+    errorKeys.push(assignment.errorKey);
     // Problems of the same second share the times of the oldest, which is the one that fails the rollout.
-    const { numbers } = row;
     problem.numbers.forEach((it, index) => (numbers[index] = Math.min(it, numbers[index] ?? it)));
   };
+  const add = (assignment: Assignment, uid: string) => {
+    const commit = findOrAddCommit(assignment.changedBy);
+    if (!hasProblemToStore(assignment, timer)) addHealthy(assignment, commit);
+    else addUnhealthy(assignment, commit, assignment.problemRow ?? buildProblemRow(assignment, uid, memory));
+  };
+
   memory.bundles.forEach(add);
   memory.deployments.forEach(add);
+  return { commits, ...formatRows([...rows.values()], errorKeys) };
+}
+
+/** Formats as many keys as fit in `rowsBytesMax`. The error keys get the space that the rows leave. */
+function formatRows(rows: readonly Row[], errorKeys: readonly string[]): Omit<StoredAssignments, "commits"> {
   let freeBytes = rowsBytesMax;
-  const texts = [...rows.values()]
-    .sort((one, other) => one.brokenMs - other.brokenMs)
+  const texts = rows
+    .toSorted((one, other) => one.brokenMs - other.brokenMs)
     .flatMap(({ keys, commit, numbers, suffix }) => {
       const state = formatNumbers([commit, ...numbers]) + suffix;
       const fitting = keys.slice(0, Math.max(0, (freeBytes - state.length) / keyLength)).join("");
@@ -114,7 +122,7 @@ export function serializeAssignments(memory: RolloutMemory, timer: WakeTimer): S
       return fitting === "" ? [] : [`${fitting},${state}`];
     });
   const errors = errorKeys.join("").slice(0, Math.max(0, freeBytes - (freeBytes % keyLength)));
-  return { commits, rows: texts, errors: errors || undefined };
+  return { rows: texts, errors: errors || undefined };
 }
 
 /** The last commits that changed anything, oldest first. */
@@ -134,20 +142,20 @@ function listNewestCauses({ bundles, deployments }: RolloutMemory): string[] {
 
 interface SuffixOptions {
   readonly commits: readonly string[];
-  readonly indexOf: (commit: string) => number;
+  readonly findOrAddCommit: (commit: string) => number;
   readonly isUnhealthy: boolean;
   readonly startedMs: number;
 }
 
 /** The end of a row, from the `;` on. Earlier problems of the same second share a `group`, and so a row. */
-function buildRowSuffix({ givenBy, earlier }: Assignment, { commits, indexOf, isUnhealthy, startedMs }: SuffixOptions) {
-  const given = givenBy !== "" && (isUnhealthy || commits.includes(givenBy)) ? indexOf(givenBy) : Infinity;
+function buildRowSuffix({ givenBy, earlier }: Assignment, { commits, findOrAddCommit, isUnhealthy, startedMs }: SuffixOptions) {
+  const given = givenBy !== "" && (isUnhealthy || commits.includes(givenBy)) ? findOrAddCommit(givenBy) : Infinity;
   if (earlier === null || !isUnhealthy) {
     const text = given === Infinity ? "" : `;${formatNumbers([given])}`;
     return { text, group: text };
   }
   const { commit, subject, text, others, sinceMs } = earlier;
-  const start = `;${formatNumbers([given, indexOf(commit), subject, text, others])}`;
+  const start = `;${formatNumbers([given, findOrAddCommit(commit), subject, text, others])}`;
   return { text: `${start},${formatNumbers([sinceMs - startedMs])}`, group: `${start},${Math.floor(sinceMs / 1_000)}` };
 }
 
@@ -212,9 +220,10 @@ function restoreEarlierProblem(numbers: readonly number[], commits: readonly str
 /** Reads the numbers that `buildProblemRow` writes after `hasRun`; undefined if the row has none. */
 function restoreHealth([unhealthyMs, ...times]: readonly number[], startedMs: number): StoredHealth | undefined {
   if (unhealthyMs === undefined) return undefined;
-  const at = (index: number) => startedMs + (times[index] ?? Infinity);
-  const since = { brokenMs: at(0), codeMs: at(1), errorMs: at(2), permanentMs: at(3), givenMs: at(4) };
-  return { unhealthyMs, ...since, ...(times[5] === 1 && { wasOnlyModified: true }) };
+  const [broken, code, error, permanent, given, modifiedFlag] = times;
+  const at = (offsetMs = Infinity) => startedMs + offsetMs;
+  const since = { brokenMs: at(broken), codeMs: at(code), errorMs: at(error), permanentMs: at(permanent), givenMs: at(given) };
+  return { unhealthyMs, ...since, ...(modifiedFlag === 1 && { wasOnlyModified: true }) };
 }
 
 export function splitAssignmentKeys(keys: string): readonly string[] {

@@ -26,18 +26,20 @@ const storedSchema = z.object({
   startedMs: z.number(),
   /** Whether anything changed, on any cluster. Read only if `objects` is absent. */
   changed: z.boolean(),
+  /** `RolloutMemory.hasMetRule`. */
   held: z.boolean(),
   job: z.enum(["notSeen", "unfinished", "complete", "failed"]),
   jobMessage: z.string(),
   /** null: the commit was not applied yet (rule A). */
   applied: z.object({ ms: z.number(), pollMs: z.number() }).nullable(),
   confirmed: z.boolean(),
+  /** True if two later polls still showed the commit (`isDesiredCommit`). */
   wanted: z.boolean(),
   /** null: the rollout was not stuck. */
   stuckSinceMs: z.number().nullable(),
   /** Absent unless Fleet is behind its branch. */
   behindMs: z.number().optional(),
-  /** Absent once Fleet has applied the rollout's commit. Until then, the commit before can still get its outcome. */
+  /** `RolloutMemory.previous`. Stored only until Fleet applies the new commit, because the previous one can still get its outcome. */
   former: z
     .object({ commit: z.string(), sinceMs: z.number(), isUnconfirmed: z.literal(true).optional() })
     .nullable()
@@ -61,7 +63,7 @@ const storedSchema = z.object({
    * field.
    */
   troubles: z.record(z.string(), z.tuple([z.number(), z.number().nullable()])),
-  /** By the same keys: `Health.unhealthyMs` of relapsed BundleDeployments. */
+  /** By the same keys: `ObjectHealth.unhealthyMs` of relapsed BundleDeployments. */
   relapses: z.record(z.string(), z.number()).default({}),
   /** By the same keys: entries of `RolloutMemory.awaitingAgent`. */
   unanswered: z.record(z.string(), z.number()).default({}),

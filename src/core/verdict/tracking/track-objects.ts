@@ -45,6 +45,7 @@ export function trackObjects(context: TrackingContext): void {
   for (const uid of uids) {
     const bundle = view.bundles.get(uid);
     if (bundle === undefined) continue;
+    // `heldBack` affects the verdicts on the BundleDeployments, although they have not changed.
     if (!isSameValue(bundle.heldBack, memory.bundlesByName.get(bundle.name)?.heldBack ?? null))
       for (const it of view.bundleDeployments.values()) if (it.bundleName === bundle.name) uids.add(it.uid);
     trackBundle(context, bundle);
@@ -60,7 +61,8 @@ export function trackObjects(context: TrackingContext): void {
 
 /** Drops an object that is gone. A BundleDeployment that leaves is progress: those that waited for it get their full deadline. */
 function trackDeletion({ memory, view, now }: TrackingContext, uid: string): void {
-  const [tracked, present] = [memory.deployments.get(uid), view.bundleDeployments.get(uid)];
+  const tracked = memory.deployments.get(uid);
+  const present = view.bundleDeployments.get(uid);
   const wasStaying = tracked !== undefined && tracked.health.code !== "BundleDeleting";
   if (wasStaying && (present === undefined || present.deleting)) recordProgress(memory, now);
   if (present === undefined && !view.bundles.has(uid)) removeTrackedObject(memory, uid);
@@ -88,14 +90,14 @@ function trackBundle(context: TrackingContext, bundle: BundleRecord): void {
   const message = violation?.message ?? "";
   // An error stays in the status until the controller has processed a fix. So only a new text is known to come from the commit.
   const isFresh = message !== health.message || (!isNewWork && health.permanentMs !== Infinity);
-  const isOwn = bundle.observedGeneration !== bundle.generation && isFresh;
+  const isFromCommit = bundle.observedGeneration !== bundle.generation && isFresh;
   const isLabelled = findViolation(memory.rule.bundle, { bundle, commit })?.code !== "BundleCommit";
   const observation = {
     violation,
     isLabelled,
     isNewWork,
     isOkOrModified: violation === null,
-    isPermanent: isOwn && isPermanentError(message),
+    isPermanent: isFromCommit && isPermanentError(message),
   };
   if (observeAssignment(assignment, { ...observation, hasReconnected: false }, now) && !isFirst) recordProgress(memory, now);
   if (problem !== undefined) resumeDeadlines(health, problem);
@@ -201,14 +203,8 @@ function updateAssignment(
   const isNewWork = assignment.givenId !== givenId;
   if (!isNewWork && assignment.desiredId === desiredId) return { isNewWork };
   const ids = { desiredId, givenId, key: computeAssignmentKey(name, desiredId, givenId) };
-  const commit = getRolloutCommit(memory);
-  const isCurrent = label === commit;
-  // Work that no rollout has counted is attributed to the next commit (`carryOverAssignment`), even if it is seen only after it.
-  const { completedCommit } = memory;
-  const isFromLaterCommit = completedCommit !== "" && label !== completedCommit && assignment.labelledMs === Infinity;
-  const author = (label === memory.unconfirmedCommit || isFromLaterCommit) && !memory.hasMetRule ? commit : label;
-  // A change after the whole rule held (a cluster that joins) does not belong to the rollout.
-  const changedBy = isCurrent && memory.hasMetRule ? assignment.changedBy : author;
+  const isCurrent = label === getRolloutCommit(memory);
+  const changedBy = findChangingCommit(memory, assignment, label);
   if (isFirst) {
     const { assignments, legacyProblems } = memory.restored;
     // An object that an earlier process did not store has changed since. Without such a process, the object may be of any age.
@@ -223,4 +219,15 @@ function updateAssignment(
   }
   if (updateAssignmentIds(assignment, ids, { changedBy, isCurrent, now })) recordProgress(memory, now);
   return { isNewWork };
+}
+
+/** The commit to which an object's new ids are attributed. That is usually `label`, the commit that the object names. */
+function findChangingCommit(memory: RolloutMemory, assignment: Assignment, label: string): string {
+  const { completedCommit, unconfirmedCommit, hasMetRule } = memory;
+  const commit = getRolloutCommit(memory);
+  // A change after the whole rule held (a cluster that joins) does not belong to the rollout.
+  if (hasMetRule) return label === commit ? assignment.changedBy : label;
+  // Work that no rollout has counted is attributed to the next commit (`carryOverAssignment`), even if it is seen only after it.
+  const isFromLaterCommit = completedCommit !== "" && label !== completedCommit && assignment.labelledMs === Infinity;
+  return label === unconfirmedCommit || isFromLaterCommit ? commit : label;
 }
