@@ -39,6 +39,7 @@ export function adoptConflictingWrite(
   }
 }
 
+/** Merges `other`, the previous Lease holder's copy of a stream, into this process's `stream`. */
 function adoptStream(state: DeliveryState, { stream, other }: { stream: StreamState; other: StreamState }, now: number): void {
   const isOlder = isOldCopy(other, stream);
   raiseRevision(stream, other.revision);
@@ -63,7 +64,7 @@ function adoptStream(state: DeliveryState, { stream, other }: { stream: StreamSt
     recordLedger(stream, other.ledger);
     adoptReceived(stream, { ...stream, reportedVersion: other.reportedVersion });
   }
-  adoptQueue(stream, other, { isLedgerTheirs: isOtherAhead || takesLedger });
+  adoptQueue(stream, other, { usesOtherLedger: isOtherAhead || takesLedger });
   // Reevaluate with the adopted state. That also requeues the messages in `toRequeue`.
   if (followsGit(stream)) state.toEvaluate.add(stream.gitRepoUid);
   if (!isSending) waitForOtherProcess(stream, now);
@@ -83,8 +84,8 @@ function isOldCopy(other: StreamState, stream: StreamState): boolean {
  * Such messages refer to a version of that ledger, so the stream must continue with it.
  */
 function needsOtherLedger(stream: StreamState, other: StreamState): boolean {
-  const isEquallyFar = getLastFinishedSequence(other) === getLastFinishedSequence(stream);
-  return isEquallyFar && hasQueuedLedgerUpdate(other);
+  const hasFinishedSameMessages = getLastFinishedSequence(other) === getLastFinishedSequence(stream);
+  return hasFinishedSameMessages && hasQueuedLedgerUpdate(other);
 }
 
 function hasQueuedLedgerUpdate({ queue }: StreamState): boolean {
@@ -126,7 +127,7 @@ function listPositionsAfter(acknowledged: ReceiverPosition | null, other: Stream
  * Merges the queues. The previous Lease holder's messages keep their numbers and ids, because it may have sent the first. Our
  * unstored messages were never sent, so they go last. A stored message that the previous holder no longer has was delivered.
  */
-function adoptQueue(stream: StreamState, other: StreamState, { isLedgerTheirs }: { isLedgerTheirs: boolean }): void {
+function adoptQueue(stream: StreamState, other: StreamState, { usesOtherLedger }: { usesOtherLedger: boolean }): void {
   // The versions of one process's ledger mean nothing in the other's.
   const stripLedgerVersion = ({ ledgerVersion: _version, ...message }: Message): Message => message;
   const [head] = stream.queue;
@@ -136,10 +137,10 @@ function adoptQueue(stream: StreamState, other: StreamState, { isLedgerTheirs }:
   // they are missing.
   const own = stream.queue
     .filter((it) => isOwn(it) && it.appUpdate === undefined)
-    .map((it): Message => ({ ...(isLedgerTheirs ? stripLedgerVersion(it) : it), id: "", sequence: 0 }));
-  const theirs = other.queue
+    .map((it): Message => ({ ...(usesOtherLedger ? stripLedgerVersion(it) : it), id: "", sequence: 0 }));
+  const otherMessages = other.queue
     .filter((it) => !inFlight.some(({ id }) => id === it.id))
-    .map((it) => (isLedgerTheirs ? it : stripLedgerVersion(it)));
+    .map((it) => (usesOtherLedger ? it : stripLedgerVersion(it)));
   // The previous holder may have sent a message that it withdrew. A repeat must use the same id.
   const unanswered = other.unanswered ?? stream.unanswered;
   const sequence = Math.max(stream.stored.sequence, other.sequence);
@@ -150,11 +151,17 @@ function adoptQueue(stream: StreamState, other: StreamState, { isLedgerTheirs }:
   if (stream.rule?.order === "latest" && own.length > 0) {
     // Our message replaces the previous holder's, but reuses that message and its id if both report the same event.
     const queue = followsGit(stream) ? inFlight : [...inFlight, ...own];
-    adoptMergedQueue(stream, { queue, sequence, installation, unanswered: theirs[0] ?? unanswered, toRequeue: stream.toRequeue });
+    adoptMergedQueue(stream, {
+      queue,
+      sequence,
+      installation,
+      unanswered: otherMessages[0] ?? unanswered,
+      toRequeue: stream.toRequeue,
+    });
     return;
   }
   const toRequeue = followsGit(stream) ? [...stream.toRequeue, ...own] : stream.toRequeue;
-  adoptMergedQueue(stream, { queue: [...inFlight, ...theirs], sequence, installation, unanswered, toRequeue });
+  adoptMergedQueue(stream, { queue: [...inFlight, ...otherMessages], sequence, installation, unanswered, toRequeue });
   if (!followsGit(stream)) for (const it of own) appendUnlessDuplicate(stream, it);
 }
 

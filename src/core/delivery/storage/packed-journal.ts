@@ -44,6 +44,7 @@ export function unpackSeenCommits(packed: string | undefined, plainCommits: read
 function packCommit(seenCommit: SeenCommit): string {
   const mark = marks.findIndex((it) => it === seenCommit.shows);
   if (mark < 0 || seenCommit.isTip === true || !isFullSha(seenCommit.commit)) return plainPlaceholder;
+  // The code is a mixed-radix number. From the most significant digit: mark, change, outcome, and one bit for each flag.
   const bits = flags.reduce((sum, flag, index) => sum + (seenCommit[flag] === true ? 2 ** index : 0), 0);
   const state =
     (mark * changes.length + changes.indexOf(seenCommit.change)) * outcomes.length + outcomes.indexOf(seenCommit.outcome);

@@ -38,7 +38,7 @@ export type SaveInput =
   | { readonly kind: "saveFailed"; readonly namespace: string; readonly name: string; readonly reason: string };
 
 /**
- * Returns a `startSave` or `remove` for each Delivery that is due, the most overdue first, up to `savesInFlightMax` in each
+ * Returns a `save` or `remove` for each Delivery that is due, the most overdue first, up to `savesInFlightMax` in each
  * namespace. One write includes all of the Delivery's changes so far.
  */
 export function startDueSaves(state: DeliveryState, now: number): DeliveryEffect[] {
@@ -123,9 +123,9 @@ function moveHalf(state: DeliveryState, delivery: Delivery, now: number): Delive
  * copy is removed from its Delivery, or it would come back once the later copy is gone.
  */
 export function loadDelivery(state: DeliveryState, { namespace, name, spec }: DeliveryDocument, now: number): void {
-  const { notification, destination, part: number } = spec;
+  const { notification, destination, part } = spec;
   const delivery = putDelivery(state, {
-    ...newDelivery({ notification, destination, namespace, shard: state.shard }, number),
+    ...newDelivery({ notification, destination, namespace, shard: state.shard }, part),
     name,
   });
   for (const stream of spec.streams.flatMap((text) => restoreStream(text) ?? [])) {

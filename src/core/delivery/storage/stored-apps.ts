@@ -72,12 +72,13 @@ export function storeReportedApps(apps: ReportedApps, ran: LastRunBundles): unkn
  */
 function packRecords(records: readonly ReportedAppRecord[], ran: LastRunBundles): string {
   const base = new Map(ran === undefined || packBundles(ran) === undefined ? [] : ran.map((it) => [it.name, it]));
-  const packWith = (kept: (facts: BundleFacts) => BundleFacts) =>
+  const packWith = (selectFacts: (facts: BundleFacts) => BundleFacts) =>
     deflateJson(
       records.map((it) => ({
         ...it,
         failure: it.failure && storeFailure(it.failure),
-        ran: it.ran && (isSameExceptStages(it.ran, base.get(it.ran.name)) || kept(it.ran)),
+        // `true` replaces facts that equal those of the last success.
+        ran: it.ran && (isSameExceptStages(it.ran, base.get(it.ran.name)) || selectFacts(it.ran)),
       })),
     );
   const complete = packWith((it) => it);

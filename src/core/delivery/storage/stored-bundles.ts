@@ -65,7 +65,8 @@ type Bundles = readonly SeenBundle[] | undefined;
  * because its bundles nearly always equal the bundles of the last success.
  */
 export function diffBundles(base: Bundles, bundles: readonly SeenBundle[]): readonly SeenBundle[] {
-  const [baseByName, names] = [new Map(base?.map((it) => [it.name, it])), new Set(bundles.map((it) => it.name))];
+  const baseByName = new Map(base?.map((it) => [it.name, it]));
+  const names = new Set(bundles.map((it) => it.name));
   const removed = [...baseByName.keys()].filter((it) => !names.has(it)).map((name) => ({ name, revision: "" }));
   return [...bundles.filter((it) => !isSameValue(it, baseByName.get(it.name))), ...removed];
 }

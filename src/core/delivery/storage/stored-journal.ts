@@ -6,9 +6,9 @@ import type { LastRun } from "../stream/last-run.ts";
 import { storedBundleFacts, packBundles, packedBundles, plainBundlesMax } from "./stored-bundles.ts";
 import { mapFieldNames, type Renamed } from "./field-names.ts";
 import type { Shape } from "./shape.ts";
-import { storedChanges } from "./stored-message.ts";
+import { storedChanges } from "./stored-rollout.ts";
 
-const lastRun = z.object({
+const storedLastRun = z.object({
   previous: z.string(),
   bundles: z.array(storedBundleFacts).optional(),
   changes: storedChanges.optional(),
@@ -40,7 +40,8 @@ export const storedJournal = z.object({
   readyMs: z.number(),
   openSinceMs: z.number().optional(),
   visits: z.array(z.object({ commit: z.string(), ref: z.string(), state: z.string() })).optional(),
-  lastRun: lastRun.optional(),
+  lastRun: storedLastRun.optional(),
+  /** The older entries of `turns` (commits) and `visits` (the reflog), see packed-journal.ts. */
   packedTurns: z.string().optional(),
   packedVisits: z.string().optional(),
   packedBundles: packedBundles.optional(),
@@ -70,6 +71,7 @@ function restoreCommit(stored: StoredCommit): SeenCommit {
   return { ...commitNames.restore(stored), outcome: stored.outcome === "ill" ? "degraded" : stored.outcome } as SeenCommit;
 }
 
+/** Compresses the bundles of the last success, if there are many. Returns the fields that replace `lastRun`. */
 function packLastRun(journal: Journal): object {
   const { bundles = [], touched, beside } = journal.lastRun ?? {};
   const packedBeside = beside && packBundles(beside.bundles);

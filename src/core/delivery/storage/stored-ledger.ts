@@ -15,7 +15,8 @@ import { getMessagePosition } from "../stream/receiver-position.ts";
 import { deflateJson, inflateJson } from "../../fleet/deflate-json.ts";
 import { diffBundles, packBundles, packedBundles, plainBundlesMax } from "./stored-bundles.ts";
 import { mapFieldNames, type Renamed } from "./field-names.ts";
-import { entryStateNames, storedChanges, storedEntryState, storedReason } from "./stored-message.ts";
+import { entryStateNames, storedEntryState, storedReason } from "./stored-pull-request.ts";
+import { storedChanges } from "./stored-rollout.ts";
 import { storedNamedApps, storedBundlePart, storedPlaces } from "./stored-named-apps.ts";
 import { storedVersion } from "../../fleet/stored-version.ts";
 
@@ -107,23 +108,30 @@ export const storedLedger = z.object({
 const packedTagsMax = 49_152;
 
 /** Caches, because every save serializes each stream of a Delivery, and most ledgers and entries have not changed. */
-const [packedEntries, storedEntryCache] = [new WeakMap<Ledger["entries"], string>(), new WeakMap<Entry, unknown>()];
+const packedEntriesCache = new WeakMap<Ledger["entries"], string>();
+const storedEntryCache = new WeakMap<Entry, unknown>();
 
 /** Serializes a ledger. `ran` has the bundles of the stream's last success, which are not stored twice. */
 export function storeLedger(ledger: Ledger, ran?: readonly BundleFacts[]): unknown {
-  const entries = packedEntries.get(ledger.entries) ?? packEntries(ledger.entries);
-  packedEntries.set(ledger.entries, entries);
-  const { tags } = ledger;
-  const hasManyTags = tags !== undefined && (tags.ran ?? tags.before).length > plainBundlesMax;
-  const packedTags = hasManyTags && { tags: undefined, packedTags: [deflateJson(tags)].find((it) => it.length <= packedTagsMax) };
-  return { ...ledgerNames.store(ledger), entries, ...packedTags, bundles: storeBundles(ledger, ran) };
+  const entries = packedEntriesCache.get(ledger.entries) ?? packEntries(ledger.entries);
+  packedEntriesCache.set(ledger.entries, entries);
+  return { ...ledgerNames.store(ledger), entries, ...packTags(ledger), bundles: storeBundles(ledger, ran) };
 }
 
+/** The fields that replace `tags` if it has many bundles. */
+function packTags({ tags }: Ledger): object {
+  if (tags === undefined || (tags.ran ?? tags.before).length <= plainBundlesMax) return {};
+  const packed = deflateJson(tags);
+  return { tags: undefined, packedTags: packed.length <= packedTagsMax ? packed : undefined };
+}
+
+/** The packed difference from `ran`; undefined if there is none, and null if the bundles cannot be restored from it. */
 function storeBundles({ bundles, entries }: Ledger, ran: readonly BundleFacts[] | undefined): string | null | undefined {
   if (bundles === undefined) return ran === undefined || entries.length === 0 ? undefined : null;
   const isBaseStored = ran === undefined || ran.length <= plainBundlesMax || packBundles(ran) !== undefined;
   const difference = diffBundles(ran, bundles);
-  return difference.length === 0 ? undefined : (isBaseStored && packBundles(difference)) || null;
+  if (difference.length === 0) return undefined;
+  return isBaseStored ? (packBundles(difference) ?? null) : null;
 }
 
 /**
@@ -190,7 +198,8 @@ function flattenEntry({ pullRequest: _pullRequest, state: _state, carrier, pendi
 
 function restoreEntry(tuple: StoredEntry): Entry {
   const defaults = createDefaultEntry(tuple);
-  const stored = entryNames.restore(tuple[7]);
+  const nonDefaults = tuple[7];
+  const stored = entryNames.restore(nonDefaults);
   const { impact = defaults.impact, firstSuccess = defaults.firstSuccess, state, copiedAs, carrier = copiedAs, ...flat } = stored;
   const { folders, files, appliedTo, changes, apps, cause, movedOut, ...fields } = flat;
   return {
@@ -205,10 +214,13 @@ function restoreEntry(tuple: StoredEntry): Entry {
   } as Entry;
 }
 
-function diffFields(one: Readonly<Record<string, unknown>> | object, defaults: object): object {
-  const [own, other] = [new Map(Object.entries(one)), new Map(Object.entries(defaults))];
-  const keys = [...new Set([...own.keys(), ...other.keys()])].filter((it) => !isSameValue(own.get(it), other.get(it)));
-  return Object.fromEntries(keys.map((it) => [it, own.get(it) ?? null]));
+/** The fields of `value` that differ from `defaults`. A field that only `defaults` has becomes null. */
+function diffFields(value: object, defaults: object): object {
+  const fields = new Map<string, unknown>(Object.entries(value));
+  const defaultFields = new Map<string, unknown>(Object.entries(defaults));
+  const keys = [...new Set([...fields.keys(), ...defaultFields.keys()])];
+  const differing = keys.filter((it) => !isSameValue(fields.get(it), defaultFields.get(it)));
+  return Object.fromEntries(differing.map((it) => [it, fields.get(it) ?? null]));
 }
 
 /** The fields that an earlier version of Signalman stored instead of a ledger. */
@@ -230,11 +242,11 @@ interface LegacyLedgerFields {
  * have no outcome yet or a cluster has missed them. Queued successes get the version 1, and reported entries get 0.
  */
 export function buildLegacyLedger({ deployedCommit: deployed, missed, queue, deployedRow, touched }: LegacyLedgerFields): Ledger {
-  const { commit: at = deployed, updatedMs: ms = 0, total = 0, ready = 0, owners = [] } = deployedRow ?? {};
+  const { commit: rowCommit = deployed, updatedMs: ms = 0, total = 0, ready = 0, owners = [] } = deployedRow ?? {};
   const withUnknownTrace = (entry: Entry): Entry => ({ ...entry, ...markTraceUnknown(entry, undefined) });
   const reported = touched.map((number) => {
     const entry = createDefaultEntry([number, "", owners.includes(number) ? "deployed" : "unconfirmed", 0, ms, total, "", {}]);
-    return withUnknownTrace({ ...entry, state: { ...entry.state, commit: deployedRow?.rolledBackTo || at, ready } });
+    return withUnknownTrace({ ...entry, state: { ...entry.state, commit: deployedRow?.rolledBackTo || rowCommit, ready } });
   });
   const successes = queue.filter((it) => isDeployedEvent(it.event));
   const waiting = successes.flatMap(({ event, commit, pullRequests, createdMs, rollout }) =>

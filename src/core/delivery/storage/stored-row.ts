@@ -1,6 +1,7 @@
 import * as z from "zod";
 import type { CommentRow } from "../../message/comment/comment-row.ts";
-import { storedNamedPullRequest, storedChanges, storedRemedies, storePullRequest } from "./stored-message.ts";
+import { storedNamedPullRequest, storePullRequest } from "./stored-pull-request.ts";
+import { storedChanges, storedRemedies } from "./stored-rollout.ts";
 import { storedNamedApps } from "./stored-named-apps.ts";
 import type { Shape } from "./shape.ts";
 import { parseLegacyHeadline, formatLegacyHeadline } from "../../legacy/row-headline.ts";

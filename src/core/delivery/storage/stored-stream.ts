@@ -73,9 +73,10 @@ const storedStream = z.object({
   acknowledged: storedPosition.nullable(),
   possible: z.array(storedPosition),
   deployed: z.string(),
+  /** The stored name of `runningUnreported`. */
   unheard: z.string().default(""),
   hasOpenFailure: z.boolean().default(false),
-  // Absent in an earlier version's data; `buildLegacyJournal` then builds it.
+  // The journal. Absent in an earlier version's data; `buildLegacyJournal` then builds it.
   history: storedJournal.optional(),
   sequence: z.number(),
   installation: z.string().default(""),
@@ -93,6 +94,7 @@ const storedStream = z.object({
   missed: z.array(z.object({ after: z.string() })).default([]),
   touched: z.array(z.number()).default([]),
   ledger: storedLedger.optional(),
+  /** The stored name of `reportedVersion`. */
   told: z.number().default(0),
   deployedRow: storedRow.nullable().default(null),
   thread: storedThread.nullable().default(null),
@@ -101,7 +103,7 @@ const storedStream = z.object({
     .object({ key: z.string(), id: z.string(), origin: z.string(), sinceMs: z.number(), openedMs: z.number() })
     .extend({ escalations: z.number().optional() })
     .optional(),
-  /** The stored name of `StreamState.stuck`. */
+  /** The stored name of `stuck`. */
   heldBack: z.object({ cause: z.string(), reason: z.string(), sinceMs: z.number() }).optional(),
   dropped: z.number(),
   lastSentMs: z.number(),

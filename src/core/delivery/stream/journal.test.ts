@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { sampleRollout } from "../../../../test/support/samples/rollout.ts";
 import type { RolloutPhase } from "../../verdict/rollout.ts";
-import { type Journal, emptyJournal, observeRollout, findPreviouslyRunCommit } from "./journal.ts";
+import { type Journal, emptyJournal, findPreviouslyRunCommit } from "./journal.ts";
+import { observeRollout } from "./observe-rollout.ts";
 import { setShownStates, markShownStatesUnknown } from "./shown-states.ts";
 
 function look(journal: Journal, commit: string, phase: RolloutPhase, seenCommitsMax = 4): Journal {

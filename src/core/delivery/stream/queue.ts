@@ -1,7 +1,4 @@
-import { isSameValue } from "../../fleet/same-record.ts";
-import { pickStoredHistoryData } from "../../message/history/history-data.ts";
 import type { Message } from "../../message/message.ts";
-import type { Rule } from "../../notification/rule.ts";
 import { closeQueueGap } from "./gap.ts";
 import { getDestinationTraits } from "../../destination/traits.ts";
 import { resetHead, type SendState, resetHeadKeepingPause, markHeadQueued, recordSendSuccess } from "./queue-head.ts";
@@ -11,10 +8,7 @@ import type { StreamAttachment } from "./attachment.ts";
 import type { ReceivedState } from "./received.ts";
 import { type Change, changeStream } from "./change.ts";
 
-/** The longest queue of one stream under `order: every`. */
-export const queuedMessagesMax = 200;
-/** The largest size of one stream's queue: some 40 messages. The queue and the rest of the stream must fit into one Delivery. */
-export const queuedBytesMax = 57_344;
+export { addToQueue, queuedBytesMax, queuedMessagesMax } from "./enqueue.ts"; // MOVED
 
 /** A stream's messages. Their numbers increase along the queue, and a message in flight stays first until its outcome arrives. */
 export interface StreamQueue {
@@ -35,7 +29,7 @@ export interface StreamQueue {
    */
   readonly toRequeue: readonly Message[];
   /**
-   * True if the last queued message has an old text (it is in flight, or see `isRedundant`). After its delivery the rollout is
+   * True if the last queued message has an old text (it is in flight, or see `isRedundant` in enqueue.ts). After its delivery the rollout is
    * reevaluated, or the newer text would never be sent.
    */
   readonly isTextOutdated: boolean;
@@ -43,16 +37,13 @@ export interface StreamQueue {
   readonly dropped: number;
 }
 
-type QueueOwner = StreamQueue & SendState & StreamAttachment & Pick<ReceivedState, "hasOpenFailure"> & { readonly key: string };
+/** The fields of a stream that the operations on its queue use. */
+export type QueueOwner = StreamQueue &
+  SendState &
+  StreamAttachment &
+  Pick<ReceivedState, "hasOpenFailure"> & { readonly key: string };
 
 const change: Change<StreamQueue> = changeStream;
-
-export interface EnqueueResult {
-  readonly kind: "enqueued" | "alreadyQueued";
-  /** Counts of messages that will never be sent: superseded under `latest`, dropped from a full queue under `every`. */
-  readonly superseded: number;
-  readonly overflowed: number;
-}
 
 /**
  * Withdraws all messages that are not in flight, and returns their number. The next message inherits the retry time, the failure
@@ -70,35 +61,6 @@ export function withdrawWaitingMessages(stream: QueueOwner): number {
   change(stream, { queue: stream.queue.slice(0, keep) });
   if (keep === 0) resetHeadKeepingPause(stream);
   return superseded;
-}
-
-/** Queues a message according to the rule's `order`. The same report is never queued twice in a row. */
-export function addToQueue(stream: QueueOwner, rule: Rule, message: Message): EnqueueResult {
-  const isEvery = rule.order === "every";
-  if (isQueuedLast(stream, rule, message))
-    return { kind: "alreadyQueued", superseded: isEvery ? 0 : withdrawOutdated(stream), overflowed: 0 };
-  return isEvery ? enqueueBehind(stream, message) : enqueueReplacing(stream, rule, message);
-}
-
-/** Under `every`, all messages wait in order. */
-function enqueueBehind(stream: QueueOwner, message: Message): EnqueueResult {
-  appendMessage(stream, message);
-  unparkForOtherCommit(stream, message);
-  return { kind: "enqueued", superseded: 0, overflowed: dropOverflow(stream) };
-}
-
-/** Under `latest`, the message replaces the waiting one. It is not queued if the message in flight reports the same. */
-function enqueueReplacing(stream: QueueOwner, rule: Rule, message: Message): EnqueueResult {
-  const superseded = withdrawWaitingMessages(stream);
-  if (isQueuedLast(stream, rule, message)) return { kind: "alreadyQueued", superseded, overflowed: 0 };
-  appendUnnumbered(stream, message);
-  unparkForOtherCommit(stream, message);
-  return { kind: "enqueued", superseded, overflowed: 0 };
-}
-
-function isQueuedLast({ queue }: QueueOwner, rule: Rule, message: Message): boolean {
-  const last = queue.at(-1);
-  return last !== undefined && last.endedIn === undefined && isRedundant(last, message, rule);
 }
 
 /**
@@ -129,25 +91,6 @@ export function amendLastMessage(stream: StreamQueue, since: Pick<Message, "ende
 
 export function setTextOutdated(stream: StreamQueue, isTextOutdated: boolean): void {
   change(stream, { isTextOutdated });
-}
-
-/**
- * Withdraws a failed queue head if a newer message was queued while it was in flight. Returns the number of withdrawn messages.
- */
-function withdrawOutdated(stream: QueueOwner): number {
-  const last = stream.queue.at(-1);
-  if (last === undefined || stream.queue.length === 1 || stream.head.phase === "sending") return 0;
-  const superseded = withdrawWaitingMessages(stream) - 1;
-  appendUnnumbered(stream, last);
-  unparkForOtherCommit(stream, last);
-  return superseded;
-}
-
-/** A stream that was parked for one commit must not delay another commit. */
-function unparkForOtherCommit(stream: QueueOwner, message: Message): void {
-  const { phase, parkedCommit } = stream.head;
-  if (phase === "parked" && stream.queue.length === 1 && parkedCommit !== getMessagePosition(message).commit)
-    markHeadQueued(stream, 0);
 }
 
 /** Gives a message its sequence number and id. A repeat of `unanswered` keeps the number, and the id if the body is the same. */
@@ -250,52 +193,26 @@ export function dropHead(stream: QueueOwner): void {
 }
 
 /**
- * True if `b` reports nothing new after `a`. Different results are new. Different cluster counts are new only if the destination
- * follows text closely, as a status does. Under `every` neither counts, because such updates would push outcomes out of the
- * queue.
- */
-function isRedundant(a: Message, b: Message, rule: Rule): boolean {
-  if (!isSameEvent(a, b)) return false;
-  if (rule.order === "every") return true;
-  if (!isSameValue(a.commitResults, b.commitResults)) return false;
-  const hasSameUpdates = a.ledgerVersion === b.ledgerVersion && a.pullRequestsPending === b.pullRequestsPending;
-  if (!hasSameUpdates && !getDestinationTraits(rule.config.type).repeatsMessage) return false;
-  if (getDestinationTraits(rule.config.type).followsText !== "closely") return true;
-  return a.rollout.confirming === b.rollout.confirming && isSameValue(a.rollout.clusters, b.rollout.clusters);
-}
-
-/**
  * True if `b` repeats the event of `a`. The attempt is ignored: a repeat after a forceSync or a changed spec is not a new event.
  */
 export function isSameEvent(a: Message, b: Message): boolean {
   // A message about apps is never a repetition: it is made only once, when their records change.
   if (a.appUpdate !== undefined) return false;
-  if (a.failing !== undefined && b.failing?.some((it) => a.failing?.includes(it) !== true) === true) return false;
+  const hasNewFailingBundle = b.failing?.some((it) => a.failing?.includes(it) === false) === true;
+  if (hasNewFailingBundle) return false;
   if (a.gitRepo.uid !== b.gitRepo.uid || a.event !== b.event || a.commit !== b.commit) return false;
   return isSamePosition(getMessagePosition(a), getMessagePosition(b));
 }
 
 /** Drops a queue head that cannot be delivered, so that the messages behind it can be sent. */
 export function abandonHead(stream: QueueOwner): void {
-  dropMessage(stream, 0);
+  dropQueuedMessage(stream, 0);
   resetHead(stream);
 }
 
-/** Drops the oldest messages that are not in flight until count and bytes are within their bounds. */
-function dropOverflow(stream: QueueOwner): number {
-  const first = stream.head.phase === "queued" ? 0 : 1;
-  const before = stream.dropped;
-  while (stream.queue.length > first + 1 && isOverfull(stream.queue)) dropMessage(stream, first);
-  return stream.dropped - before;
-}
-
-function dropMessage(stream: QueueOwner, index: number): void {
+/** Drops a message that will never be delivered. The messages behind it take over what it would have reported. */
+export function dropQueuedMessage(stream: QueueOwner, index: number): void {
   const [dropped, ...behind] = stream.queue.slice(index);
   if (dropped === undefined) return;
   change(stream, { queue: [...stream.queue.slice(0, index), ...closeQueueGap(dropped, behind)], dropped: stream.dropped + 1 });
-}
-
-function isOverfull(queue: readonly Message[]): boolean {
-  const stored = queue.map((it) => ({ ...it, forHistory: it.forHistory && pickStoredHistoryData(it.forHistory) }));
-  return queue.length > queuedMessagesMax || Buffer.byteLength(JSON.stringify(stored)) > queuedBytesMax;
 }
