@@ -6,7 +6,7 @@ import type { SendOutcome } from "./stream/outcome.ts";
 import type { DeliveryState } from "./stream/state.ts";
 import { type SaveInput, handleSaveResult, loadDelivery, startDueSaves, getNextSaveMs } from "./storage/storage.ts";
 
-/** The result of an effect, or a command. Rollouts come in through `consider`. */
+/** The result of an effect, or a command. Rollouts enter through core/reports. */
 export type DeliveryInput =
   | { readonly kind: "loaded"; readonly documents: readonly DeliveryDocument[] }
   | SaveInput

@@ -24,7 +24,7 @@ const showsClockTimeFromMs = 60_000;
  * text, so the time or the cause comes first.
  */
 export function buildCurrentGateStatus(gate: Gate, check: GateCheck): CommitState {
-  const { passed, announcedMs, setback } = gate;
+  const { passed, announcedMs } = gate;
   const { rule, rollout, observation } = check;
   const duration = formatDuration(getHealthyForMs(rule));
   const clusters = `${rollout.clusters.total}/${rollout.clusters.total} clusters`;
@@ -40,7 +40,6 @@ export function buildCurrentGateStatus(gate: Gate, check: GateCheck): CommitStat
       prefix: unmonitoredTexts[observation.unmonitored.cause],
       names: observation.unmonitored.names,
     });
-  const ownRestart = setback?.commit === rollout.key.commit ? setback : undefined;
   if (announcedMs === 0)
     return toCommitState("pending", {
       prefix: describeTimerInterruption(gate, check) ?? `Waiting for the commit to be healthy on every cluster for ${duration}`,
@@ -49,10 +48,11 @@ export function buildCurrentGateStatus(gate: Gate, check: GateCheck): CommitStat
     getHealthyForMs(rule) < showsClockTimeFromMs
       ? `Waiting for all clusters to stay healthy for ${duration} and for their agents to check in`
       : `Passes by ${formatNextMinute(announcedMs + announcedSlackMs + observation.checkinMaxMs)} if ${clusters} stay healthy (${duration})`;
-  if (ownRestart === undefined) return toCommitState("pending", { prefix });
-  const remedy = ownRestart.wasDip && getUnreadyGraceMs(rule) === 0 ? " by an unready Pod; see unreadyGrace" : "";
+  const restart = gate.setback;
+  if (restart?.commit !== rollout.key.commit) return toCommitState("pending", { prefix });
+  const remedy = restart.wasDip && getUnreadyGraceMs(rule) === 0 ? " by an unready Pod; see unreadyGrace" : "";
   return toCommitState("pending", {
-    prefix: `${prefix}. Restarted ${ownRestart.count === 1 ? "once" : `${ownRestart.count} times`}${remedy}`,
+    prefix: `${prefix}. Restarted ${restart.count === 1 ? "once" : `${restart.count} times`}${remedy}`,
   });
 }
 

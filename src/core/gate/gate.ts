@@ -23,10 +23,12 @@ import {
 import type { GateObservation } from "./observation.ts";
 import { recordTimerRestart, timerRestartSchema } from "./timer-restart.ts";
 
-/** The stored state of a gate's stream. A gate is a commit status with `healthyFor`. */
+/** The state of a gate, which is a commit status with `healthyFor`. It is stored as it is, so its field names never change. */
 export const gateSchema = z.object({
   time: healthyTimeSchema,
+  /** The last series of unready periods ("dips") that was tolerated. */
   dips: unreadySeriesSchema.optional(),
+  /** The last restart of the timer because the deployed commit became unhealthy. */
   setback: timerRestartSchema.optional(),
   /**
    * The commit that was evaluated as deployed since the healthy time started; "" if none. A new process need not wait for that
@@ -62,17 +64,22 @@ export function updateGate(before: Gate | undefined, check: GateCheck, now: numb
   const gate = advanceTimer(before ?? { ...newTimerState(observation, now), passed: {}, messages: 0 }, check, now);
   const { time } = gate;
   const isDeployed = countsAsDeployed(gate, check, now);
-  const { [commit]: _, ...others } = gate.passed;
-  const next = { ...gate, deployedCommit: isDeployed ? commit : "", passed: others, announcedMs: 0 };
+  const { [commit]: _, ...otherPassed } = gate.passed;
+  const next = { ...gate, deployedCommit: isDeployed ? commit : "", passed: otherPassed, announcedMs: 0 };
   if (!isDeployed || time.isStopped) return next;
   const requiredMs = getRequiredMs(gate, rule);
   const passes = time.provenMs >= requiredMs && observation.missingSinceMs === Infinity && !isInUnreadyPeriod(gate);
-  const stays = gate.passed[commit] === "running" && time.provenMs >= getHealthyForMs(rule);
-  if (passes || stays) return { ...next, setback: undefined, passed: { ...others, [commit]: "running" } };
+  const staysPassed = gate.passed[commit] === "running" && time.provenMs >= getHealthyForMs(rule);
+  if (passes || staysPassed) return { ...next, setback: undefined, passed: { ...otherPassed, [commit]: "running" } };
+  // No time is announced while an agent does not monitor its resources, or while the status explains an interruption.
   if (time.isBlind || describeTimerInterruption(gate, check) !== undefined) return next;
-  const fullMs = getSoakEndMs(time, isInUnreadyPeriod(gate) ? { ...observation, healthySinceMs: now } : observation, requiredMs);
-  const isAnnounced = gate.announcedMs <= fullMs && fullMs <= gate.announcedMs + announcedSlackMs;
-  return { ...next, announcedMs: isAnnounced ? gate.announcedMs : fullMs };
+  const soakEndMs = getSoakEndMs(
+    time,
+    isInUnreadyPeriod(gate) ? { ...observation, healthySinceMs: now } : observation,
+    requiredMs,
+  );
+  const isAnnouncementValid = gate.announcedMs <= soakEndMs && soakEndMs <= gate.announcedMs + announcedSlackMs;
+  return { ...next, announcedMs: isAnnouncementValid ? gate.announcedMs : soakEndMs };
 }
 
 /**
@@ -111,8 +118,8 @@ function advanceTimer(gate: Gate, check: GateCheck, now: number): Gate {
   const hasGrace =
     getUnreadyGraceMs(rule) > 0 && gate.time.countedMs > 0 && !isRecovering(gate, rule) && !isCatchingUp(gate.time, now);
   if (isInUnreadyPeriod(gate) || (hasGrace && observation.unreadySinceMs !== Infinity)) {
-    const graced = trackUnreadyPeriod(gate, check, now);
-    return graced === null ? restartTimer(gate, { ...check, restart: "ill" }, now) : { ...gate, ...graced };
+    const tolerated = trackUnreadyPeriod(gate, check, now);
+    return tolerated === null ? restartTimer(gate, { ...check, restart: "ill" }, now) : { ...gate, ...tolerated };
   }
   const dips = gate.dips && confirmUnreadySeries(gate.dips, observation);
   if (restart !== null || dips === null) return restartTimer(gate, { ...check, restart: restart ?? "ill" }, now);
@@ -125,11 +132,11 @@ function restartTimer(
   now: number,
 ): Gate {
   const { commit } = rollout.key;
-  const isKnown = gate.setback?.commit === commit && isRecovering(gate, rule);
-  const isNewRestart = restart === "ill" && commit !== "" && gate.deployedCommit === commit && !isKnown;
-  const kept = restart === "replaced" ? undefined : gate.setback;
+  const isSameIncident = gate.setback?.commit === commit && isRecovering(gate, rule);
+  const isNewRestart = restart === "ill" && commit !== "" && gate.deployedCommit === commit && !isSameIncident;
+  const previousRestart = restart === "replaced" ? undefined : gate.setback;
   const { time, ...start } = newTimerState(observation, now);
-  const setback = isNewRestart ? recordTimerRestart(kept, commit, observation) : kept;
+  const setback = isNewRestart ? recordTimerRestart(previousRestart, commit, observation) : previousRestart;
   return { ...gate, ...start, time: addHealthyTime(time, observation, now), setback, passed: updatePassedCommits(gate, restart) };
 }
 
@@ -169,10 +176,10 @@ export function getNextGateCheckMs(gate: Gate, { rule, observation }: GateCheck)
   const keepsChecking = isHealthy ? time.provenMs < requiredMs || getUnreadyGraceMs(rule) > 0 : isInUnreadyPeriod(gate);
   if (!keepsChecking) return observation.checkinDeadlineMs;
   // Gates with the same `healthyFor` are checked together, so that they share their writes.
-  const everyMs = getGateCheckIntervalMs(time.countedMs < requiredMs ? getHealthyForMs(rule) : Infinity);
-  const regularMs = (Math.floor(time.countedUntilMs / everyMs) + 1) * everyMs;
-  const fullMs = time.countedMs < requiredMs ? getSoakEndMs(time, observation, requiredMs) : Infinity;
-  return Math.min(regularMs, fullMs, confirmedMs, observation.checkinDeadlineMs);
+  const intervalMs = getGateCheckIntervalMs(time.countedMs < requiredMs ? getHealthyForMs(rule) : Infinity);
+  const regularMs = (Math.floor(time.countedUntilMs / intervalMs) + 1) * intervalMs;
+  const soakEndMs = time.countedMs < requiredMs ? getSoakEndMs(time, observation, requiredMs) : Infinity;
+  return Math.min(regularMs, soakEndMs, confirmedMs, observation.checkinDeadlineMs);
 }
 
 const checkinPollMaxMs = 15_000;
@@ -191,7 +198,7 @@ export function computeGateSaveKey(gate: Gate, rule: Rule): string {
   const { time, dips, setback, deployedCommit, announcedMs, passed, messages } = gate;
   const isCounting =
     time.countedMs > 0 && time.countedMs < getRequiredMs(gate, rule) && !time.isStopped && !isInUnreadyPeriod(gate);
-  const check = isCounting ? Math.floor(time.countedUntilMs / getGateCheckIntervalMs(getHealthyForMs(rule))) : 0;
+  const checkNumber = isCounting ? Math.floor(time.countedUntilMs / getGateCheckIntervalMs(getHealthyForMs(rule))) : 0;
   const reports = time.countedMs > 0 && time.reports;
   return JSON.stringify([
     dips,
@@ -203,6 +210,6 @@ export function computeGateSaveKey(gate: Gate, rule: Rule): string {
     reports,
     time.isStopped,
     time.isBlind,
-    check,
+    checkNumber,
   ]);
 }

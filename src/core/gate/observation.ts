@@ -63,7 +63,8 @@ export function buildGateObservation(
   const missedCheckin = new Set(rollout.clusters.offlineNames);
   for (const { deployment, verdict, cluster } of evaluated) {
     const record = view.getCluster(deployment);
-    const [lastSeenMs, checkinIntervalMs] = [getProvenCheckinMs(record), record?.checkinIntervalMs ?? 0];
+    const lastSeenMs = getProvenCheckinMs(record);
+    const checkinIntervalMs = record?.checkinIntervalMs ?? 0;
     const missedMs = lastSeenMs + checkinIntervalMs + checkinSlackMs;
     healthySinceMs = Math.max(healthySinceMs, verdict.okMs);
     checkedInMs = Math.min(checkedInMs, lastSeenMs);

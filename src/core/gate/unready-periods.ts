@@ -29,6 +29,7 @@ export type UnreadySeries = Readonly<z.infer<typeof unreadySeriesSchema>>;
 
 interface GateTimer {
   readonly time: HealthyTime;
+  /** The last series of unready periods; "dips" is its stored name. */
   readonly dips?: UnreadySeries | undefined;
 }
 
@@ -58,11 +59,11 @@ export function getSeriesEndMs({ dips }: GateTimer, rule: Rule): number {
  * Clears `unconfirmed` once the watches have covered that interval. null if they were interrupted, and so may have missed a
  * problem.
  */
-export function confirmUnreadySeries(dips: UnreadySeries, { watched }: GateObservation): UnreadySeries | null {
-  const { unconfirmed, ...rest } = dips;
-  if (unconfirmed === undefined) return dips;
+export function confirmUnreadySeries(series: UnreadySeries, { watched }: GateObservation): UnreadySeries | null {
+  const { unconfirmed, ...rest } = series;
+  if (unconfirmed === undefined) return series;
   if (watched.fromMs > unconfirmed.fromMs) return null;
-  return watched.untilMs >= unconfirmed.untilMs ? rest : dips;
+  return watched.untilMs >= unconfirmed.untilMs ? rest : series;
 }
 
 /**
@@ -78,7 +79,8 @@ export function trackUnreadyPeriod(
     before.dips !== undefined && isInUnreadyPeriod(before)
       ? { ...before, dips: before.dips }
       : beginUnreadyPeriod(before, { rule, observation }, now);
-  if (now >= getUnreadyGraceEndMs({ time, dips }, rule) || (!isUnready && observation.healthySinceMs === Infinity)) return null;
+  const hasWorseProblem = !isUnready && observation.healthySinceMs === Infinity;
+  if (now >= getUnreadyGraceEndMs({ time, dips }, rule) || hasWorseProblem) return null;
   const fromMs = dips.unconfirmed?.fromMs ?? before.time.countedUntilMs;
   const hasReported = observation.reports !== before.time.reports;
   if (hasReported && now - before.time.countedUntilMs > checkGapMaxMs) return null;

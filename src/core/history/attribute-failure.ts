@@ -19,15 +19,18 @@ export function attributePreexistingFailure(
   if (sinceMs >= newest.startedMs || causeCommit === newest.commit) return [{ ...newest, isHeldUp: undefined }, ...older];
   const { failure } = newest;
   const culprit = older.find((it) => it.commit === causeCommit && it.outcome !== "rolledBack");
-  const markFailed = (it: PastRollout): PastRollout =>
-    it !== culprit || (it.failure !== undefined && it.failure.untilMs === undefined)
-      ? it
-      : {
-          ...it,
-          outcome: it.deployedMs === undefined ? "failed" : "degraded",
-          failure: { ...failure, sinceMs: Math.max(sinceMs, it.deployedMs ?? 0) },
-        };
-  const name = culprit && ((culprit.lastChange && formatChangeNumber(culprit.lastChange)) || shortenSha(culprit.commit));
-  const cause = name === undefined ? failure.cause : `${verdictTexts.heldUp.label} by ${name}: ${failure.cause}`;
+  const markFailed = (it: PastRollout): PastRollout => {
+    const hasOpenFailure = it.failure !== undefined && it.failure.untilMs === undefined;
+    if (it !== culprit || hasOpenFailure) return it;
+    const outcome = it.deployedMs === undefined ? "failed" : "degraded";
+    return { ...it, outcome, failure: { ...failure, sinceMs: Math.max(sinceMs, it.deployedMs ?? 0) } };
+  };
+  const cause =
+    culprit === undefined ? failure.cause : `${verdictTexts.heldUp.label} by ${formatCulprit(culprit)}: ${failure.cause}`;
   return [{ ...newest, isHeldUp: true, failure: { ...failure, cause } }, ...older.map(markFailed)];
+}
+
+/** `#12` for a pull request, and otherwise the short SHA. */
+function formatCulprit({ lastChange, commit }: PastRollout): string {
+  return (lastChange && formatChangeNumber(lastChange)) || shortenSha(commit);
 }

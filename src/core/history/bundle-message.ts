@@ -16,6 +16,7 @@ import type { Version } from "../fleet/version.ts";
 interface BundleContext {
   /** The message about the whole GitRepo. */
   readonly message: Message;
+  /** The bundle's own history before the message; undefined if it has none yet. */
   readonly own: BundleHistory | undefined;
   readonly change: HistoryData["change"];
 }
@@ -28,8 +29,9 @@ export function toBundleMessage(report: BundleReport, context: BundleContext): M
   const { phase, failure, clusters, waitingFor } = report.rollout;
   const { mergedMs, bundles } = getHistoryDetails(message);
   const landings = reportsOnlyChildChange(report, own) ? [] : selectLandings(names.name, context);
-  const brought = landings.filter((it) => getRemovalReason(it, message) === undefined && it.copiedAs === undefined);
+  const added = landings.filter((it) => getRemovalReason(it, message) === undefined && it.copiedAs === undefined);
   const isRollback = message.event === "GitRepoRolledBack" || message.rolledBackFrom !== "";
+  const shouldHaveLandings = !isRollback && !(own && isRepeatedCommit(message, own));
   const changes = message.rollout.phase === "ready" ? selectChanges(names.name, message.rollout) : undefined;
   return {
     ...message,
@@ -53,10 +55,8 @@ export function toBundleMessage(report: BundleReport, context: BundleContext): M
       mergedMs,
       bundles,
       pushes: landings.filter((it) => it.number === 0),
-      lastChange: brought.findLast((it) => it.isShared !== true) ?? brought.at(-1),
-      mayLackPullRequests:
-        message.pullRequestsPending ??
-        ((landings.length === 0 && !isRollback && !(own && isRepeatedCommit(message, own))) || undefined),
+      lastChange: added.findLast((it) => it.isShared !== true) ?? added.at(-1),
+      mayLackPullRequests: message.pullRequestsPending ?? ((landings.length === 0 && shouldHaveLandings) || undefined),
     },
   };
 }
@@ -100,9 +100,10 @@ function selectLandings(name: string, { message, own, change }: BundleContext): 
 }
 
 function selectChanges(name: string, { changes }: MessageRollout): RolloutChanges | undefined {
-  const [added = [], changed = [], removed = []] = [changes?.added, changes?.changed, changes?.removed].map((list) =>
-    list?.filter((it) => it.name === name),
-  );
+  const select = (list: RolloutChanges["added"] = []) => list.filter((it) => it.name === name);
+  const added = select(changes?.added);
+  const changed = select(changes?.changed);
+  const removed = select(changes?.removed);
   if (added.length + changed.length + removed.length === 0) return undefined;
   return { added, changed, removed, addedCount: added.length, changedCount: changed.length, removedCount: removed.length };
 }

@@ -6,6 +6,7 @@ import { getHistoryDetails } from "./update-rollouts.ts";
 
 // A commit does not always show whether the content is new. A forced update fetches another chart under the same commit, and
 // another stage's overlay gives new deployment ids to the same files. So the bundles' revisions and digests are compared.
+// `stamp` is the stored field that holds them.
 
 /** True if the message is about a commit that has had its outcome. */
 export function isRepeatedCommit({ rollout }: Message, { current }: Pick<RolloutHistory, "current">): boolean {
@@ -22,8 +23,8 @@ export function hasNewFailure({ failure }: Pick<MessageRollout, "failure">): boo
 export function clearNoOpChange(message: Message, before: RolloutHistory | null, { stamp }: DesiredContent = {}): Message {
   const { rollout } = message;
   if (before?.stamp === undefined || before.rollouts[0]?.commit === rollout.key.commit || hasNewFailure(rollout)) return message;
-  if (stamp === undefined ? rollout.phase !== "deploying" : compareBundleRevisions(before.stamp, stamp) !== "none")
-    return message;
+  const mayBeNoOp = stamp === undefined ? rollout.phase === "deploying" : compareBundleRevisions(before.stamp, stamp) === "none";
+  if (!mayBeNoOp) return message;
   const change = stamp === undefined ? undefined : "none";
   return {
     ...message,

@@ -104,8 +104,9 @@ function applyRecovery({ current, rollouts }: HealthFields, nowMs: number): Heal
  */
 export function addSingleBundleFailure(history: RolloutHistory, message: Message): RolloutHistory {
   const { current, bundles, bundleCount } = history;
-  const { count, bundles: each = [] } = message.forHistory?.bundles ?? {};
-  const [only] = count === undefined && (bundles ?? bundleCount) === undefined && each.length === 1 ? each : [];
+  const { count, bundles: reports = [] } = message.forHistory?.bundles ?? {};
+  const isSingleBundle = count === undefined && bundles === undefined && bundleCount === undefined && reports.length === 1;
+  const only = isSingleBundle ? reports[0] : undefined;
   if (only?.failed === undefined || message.rollout.phase !== "failed" || current.state !== "failed") return history;
   const own = describeBundleFailure(only.failed.verdict, only.names, message);
   return { ...history, current: { ...current, cause: `${own.cause}. ${history.rollouts[0]?.failure?.cause ?? ""}` } };

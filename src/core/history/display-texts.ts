@@ -8,7 +8,8 @@ type TitledCommit = CommitDescription & Pick<CurrentCommit, "commit" | "title">;
  * The title to show for a stage's commit. If the GitRepo reads only some folders, the commit's title may be about another app.
  */
 export function getDisplayTitle({ lastChange, title }: TitledCommit, { paths }: Pick<RolloutHistory, "paths">): string {
-  return lastChange === undefined ? (paths === undefined ? cleanUpTitle({ title }) : "") : cleanUpTitle(lastChange);
+  if (lastChange !== undefined) return cleanUpTitle(lastChange);
+  return paths === undefined ? cleanUpTitle({ title }) : "";
 }
 
 /**

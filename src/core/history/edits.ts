@@ -7,14 +7,16 @@ import type { PastRollout } from "./rollout-history.ts";
 /** Records on the newest rollout, which has just succeeded, the landings whose lines it has changed or restored. */
 export function recordLandingEdits(rollouts: readonly PastRollout[], { forHistory }: Message): readonly PastRollout[] {
   const [newest, ...older] = rollouts;
-  const updates = (forHistory?.bundles?.edits ?? []).filter(
-    ({ id, by }) => (by !== "") === (findLandingEdit(id, older) === undefined),
-  );
+  // An empty `by` means that the lines are restored. Only a switch between edited and intact is recorded.
+  const updates = (forHistory?.bundles?.edits ?? []).filter(({ id, by }) => {
+    const wasEdited = findLandingEdit(id, older) !== undefined;
+    return wasEdited ? by === "" : by !== "";
+  });
   if (newest === undefined || updates.length === 0) return rollouts;
-  const brought = new Set(
+  const addedIds = new Set(
     rollouts.flatMap((it) => getRolloutLandings(it).added).map((it) => getEntryId({ ...it, commit: it.mergeCommit })),
   );
-  const edits = updates.filter((it) => brought.has(it.id));
+  const edits = updates.filter((it) => addedIds.has(it.id));
   return edits.length === 0 ? rollouts : [{ ...newest, edits }, ...older];
 }
 

@@ -73,6 +73,7 @@ export function toLastChange(landing: PullRequest): LastChange {
   return { ...(number !== 0 && { number }), commit: mergeCommit, title, author, url };
 }
 
+/** Why the landing no longer runs (see `RemovedPullRequest.by`); undefined if it runs, or is still deploying. */
 export function getRemovalReason(
   { state }: Pick<NamedPullRequest, "state">,
   { event }: Message,
@@ -81,7 +82,8 @@ export function getRemovalReason(
   if (isEntryOpen(state) || isEntrySuccessful(state)) return undefined;
   if (state.rollback !== undefined)
     return state.rollback.how === "rollback" || event === "GitRepoRolledBack" ? "rollback" : "rewrite";
-  return state.status === "reverted" ? "revert" : state.status === "changed" ? "overwrite" : "doubt";
+  if (state.status === "reverted") return "revert";
+  return state.status === "changed" ? "overwrite" : "doubt";
 }
 
 /** Adds the landings of a later message about the same rollout. A failure's message lists only those not yet reported. */

@@ -27,16 +27,21 @@ export function addLateLandings(history: RolloutHistory, message: Message): Roll
   }
   if (rollouts.every((it, index) => it === history.rollouts[index])) return history;
   const { current, running } = history;
-  const revise = <Item extends CommitDescription & Pick<PastRollout, "commit" | "title">>(
+  const copyDescription = <Item extends CommitDescription & Pick<PastRollout, "commit" | "title">>(
     it: Item,
-    by: PastRollout | undefined,
+    source: PastRollout | undefined,
   ) => ({
     ...it,
-    title: it.title || (by?.commit === it.commit ? by.title : ""),
-    lastChange: by?.lastChange,
+    title: it.title || (source?.commit === it.commit ? source.title : ""),
+    lastChange: source?.lastChange,
   });
   const ran = rollouts.find((it) => it.deployedMs !== undefined);
-  return { ...history, rollouts, current: revise(current, rollouts[0]), running: running && revise(running, ran) };
+  return {
+    ...history,
+    rollouts,
+    current: copyDescription(current, rollouts[0]),
+    running: running && copyDescription(running, ran),
+  };
 }
 
 /**
@@ -61,17 +66,18 @@ interface LateLandings {
   readonly older: readonly PastRollout[];
 }
 
+/** Fills in the lists of a rollout that was recorded while the git host was still being queried. */
 function completeLandings(rollout: PastRollout, { message, rolloutByLanding, older }: LateLandings): PastRollout {
   const { title, author, mayLackPullRequests, listedAfter } = getHistoryDetails(message);
   const landings = [...rolloutByLanding.keys()];
-  const isBrought = (it: NamedPullRequest) =>
+  const isAdded = (it: NamedPullRequest) =>
     rolloutByLanding.get(it) === rollout ? getRemovalReason(it, message) === undefined : it.mergeCommit === rollout.commit;
-  const brought = landings.filter((it) => isBrought(it) && !isLandingRunning(it, older));
+  const added = landings.filter((it) => isAdded(it) && !isLandingRunning(it, older));
   const removed = landings.flatMap((it) => {
     const by = rolloutByLanding.get(it) === rollout ? getRemovalReason(it, message) : undefined;
     return by === undefined ? [] : [{ ...toPastPullRequest(it), by, reason: it.state?.reason }];
   });
-  const last = brought.findLast((it) => it.mergeCommit === rollout.commit) ?? brought.at(-1);
+  const last = added.findLast((it) => it.mergeCommit === rollout.commit) ?? added.at(-1);
   // A stream keeps only its last commits. The landings of older commits all get their state with a later commit.
   const isFollowed = rollout.deployedMs === undefined || [...rolloutByLanding.values()].includes(rollout);
   const isListed = listedAfter === undefined || older.some((it) => it.commit === listedAfter);
@@ -80,7 +86,7 @@ function completeLandings(rollout: PastRollout, { message, rolloutByLanding, old
     ...(rollout.commit === message.rollout.key.commit && title !== "" && { title, author }),
     ...(last && { lastChange: toLastChange(last) }),
     ...toLandingLists(
-      mergeLandingChanges(getRolloutLandings(rollout), { added: brought.map((it) => toAddedLanding(it, message)), removed }),
+      mergeLandingChanges(getRolloutLandings(rollout), { added: added.map((it) => toAddedLanding(it, message)), removed }),
     ),
     mayLackPullRequests: isFollowed && isListed ? mayLackPullRequests : true,
     pullRequestsPending: undefined,

@@ -32,10 +32,10 @@ export function toHistoryName({ gitRepo, target }: Omit<HistoryIdentity, "namesp
 }
 
 /** The history as readers see it. If no stream writes it any more, its state is "unknown", because it may be out of date. */
-export function toReaderHistory({ history, unkeptMs: abandonedMs }: StoredHistory): RolloutHistory {
-  if (abandonedMs === undefined) return history;
+export function toReaderHistory({ history, unkeptMs }: StoredHistory): RolloutHistory {
+  if (unkeptMs === undefined) return history;
   const clusters = { total: 0, ready: 0, failed: 0, offline: 0 };
   const cause = "No Notification records this history anymore";
-  const current = { ...history.current, state: "unknown", sinceMs: abandonedMs, clusters, cause } as const;
+  const current = { ...history.current, state: "unknown", sinceMs: unkeptMs, clusters, cause } as const;
   return { ...history, current, running: undefined, gate: undefined };
 }

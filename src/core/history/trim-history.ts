@@ -29,7 +29,11 @@ export function trimBundleHistories(all: readonly BundleHistory[], now: number):
   const countNeeded = ({ rollouts }: BundleHistory) => Math.max(1, rollouts.findIndex((it) => it.deployedMs !== undefined) + 1);
   const older = bundles.flatMap((it) => it.rollouts.slice(countNeeded(it))).sort((one, other) => other.startedMs - one.startedMs);
   let bytes = 0;
-  const fitting = new Set(older.filter((it) => (bytes += measureJsonBytes(it)) <= rolloutsBytesMax));
+  const fitting = new Set<PastRollout>();
+  for (const rollout of older) {
+    bytes += measureJsonBytes(rollout);
+    if (bytes <= rolloutsBytesMax) fitting.add(rollout);
+  }
   return bundles.map((it) =>
     keepNewestRollouts(it, Math.min(rolloutsMax, countNeeded(it) + it.rollouts.filter((one) => fitting.has(one)).length)),
   );
@@ -48,7 +52,8 @@ function keepNewestRollouts<History extends Pick<RolloutHistory, "rollouts" | "k
 
 function stripDetails(rollout: PastRollout): PastRollout {
   const { pullRequests, takenAway, pushes, pushesTakenAway, failure, changes } = rollout;
-  const isCut = pullRequests.length > 1 || takenAway.length > 0 || (pushes?.length ?? 0) > 1 || pushesTakenAway !== undefined;
+  const losesLandings =
+    pullRequests.length > 1 || takenAway.length > 0 || (pushes?.length ?? 0) > 1 || pushesTakenAway !== undefined;
   return {
     ...rollout,
     pullRequests: pullRequests.slice(-1),
@@ -56,7 +61,7 @@ function stripDetails(rollout: PastRollout): PastRollout {
     pushes: pushes?.slice(-1),
     pushesTakenAway: undefined,
     versions: rollout.versions?.slice(0, 1),
-    ...(isCut && { mayLackPullRequests: true }),
+    ...(losesLandings && { mayLackPullRequests: true }),
     ...(failure && { failure: { ...failure, error: "" } }),
     ...(changes && { changes: { ...changes, added: [], changed: [], removed: [] } }),
   };

@@ -15,7 +15,7 @@ import { getHistoryDetails } from "./update-rollouts.ts";
 import { type HistoryInput, updateHistoryState } from "./update-state.ts";
 
 // In a GitRepo of several bundles, each bundle has a history of its own. That history gets the message that the GitRepo's history
-// would get if the GitRepo had only this bundle.
+// would get if the GitRepo had only this bundle. In this file, `own` is a bundle's history, and `parent` is its GitRepo's.
 
 /** A GitRepo with more bundles is shown as one app. */
 export const bundlesMax = 3_000;
@@ -32,44 +32,52 @@ export function updateBundleHistories(
   const { bundle, bundleCount, bundles } = parent.before ?? {};
   const { message } = input;
   const report = message.forHistory?.bundles;
-  const reported = collectBundleNames(report);
-  const isGone = (it: BundleHistory) => !reported.has(it.bundle.name) && it.deletedMs === undefined;
-  const applyMessage = (own: BundleHistory, update: Message) =>
-    updateBundleHistory(own, { parent, input: { ...input, message: update }, names: own.bundle });
-  if (report?.count === undefined) {
-    const reports = new Map(report?.bundles.map((it) => [it.names.name, it]));
-    const updateHealth = (own: BundleHistory, found = reports.get(own.bundle.name)) => ({
-      ...(found === undefined ? own : updateBundleHealth(own, found, message)),
-      isSkipped: undefined,
-    });
-    return {
-      bundle,
-      bundleCount,
-      bundles: bundles?.flatMap((it) =>
-        mayHaveDeletedBundles(message) && isGone(it) ? applyMessage(it, message) : updateHealth(it),
-      ),
-    };
-  }
-  const { count, bundles: each, isSettled, isDivided } = report;
+  // The count is absent until Fleet has written the Bundles of the commit.
+  if (report?.count === undefined)
+    return { bundle, bundleCount, bundles: bundles && updateExistingBundles(bundles, parent, input) };
+  const { count, bundles: reports, isSettled, isDivided } = report;
   if (count < 2 && (isDivided !== true || bundles === undefined))
-    return { bundle: each[0]?.names, bundleCount: undefined, bundles: undefined };
+    return { bundle: reports[0]?.names, bundleCount: undefined, bundles: undefined };
   if (count > bundlesMax) return { bundle: undefined, bundleCount: count, bundles: undefined };
   const unvisited = new Map((bundles ?? convertSingleBundle(parent.before)).map((it) => [it.bundle.name, it]));
   const isFirstReport = unvisited.size === 0;
   // After an upgrade, bundles that have run for months wait for the settle time. That wait must not be recorded as a rollout.
   if (isFirstReport && !isSettled && parent.before?.running !== undefined) return {};
-  const present = each.flatMap((it) => {
+  const present = reports.flatMap((it) => {
     const own = unvisited.get(it.names.name);
     unvisited.delete(it.names.name);
     if (it.isSkipped === true && own !== undefined) return { ...updateBundleHealth(own, it, message), isSkipped: true as const };
     return applyBundleReport(own, it, { parent, input, isFirstReport });
   });
-  const others = [...unvisited.values()].flatMap((it) =>
-    isSettled && isGone(it)
-      ? applyMessage(it, toBundleMessage(createRemovalReport(it, message), { message, own: it, change: "some" }))
-      : it,
-  );
+  const reportedNames = collectBundleNames(report);
+  const others = [...unvisited.values()].flatMap((own) => {
+    if (!isSettled || !isNewlyDeleted(own, reportedNames)) return own;
+    const removal = toBundleMessage(createRemovalReport(own, message), { message, own, change: "some" });
+    return updateBundleHistory(own, { parent, input: { ...input, message: removal }, names: own.bundle });
+  });
   return { bundle: undefined, bundleCount: count, bundles: trimBundleHistories([...present, ...others], message.createdMs) };
+}
+
+/** Updates the health of each bundle, or records that it was deleted. */
+function updateExistingBundles(
+  bundles: readonly BundleHistory[],
+  parent: ParentHistory,
+  input: HistoryInput,
+): readonly BundleHistory[] {
+  const { message } = input;
+  const report = message.forHistory?.bundles;
+  const reportedNames = collectBundleNames(report);
+  const reportsByName = new Map(report?.bundles.map((it) => [it.names.name, it]));
+  return bundles.flatMap((own) => {
+    if (mayHaveDeletedBundles(message) && isNewlyDeleted(own, reportedNames))
+      return updateBundleHistory(own, { parent, input, names: own.bundle });
+    const ownReport = reportsByName.get(own.bundle.name);
+    return { ...(ownReport === undefined ? own : updateBundleHealth(own, ownReport, message)), isSkipped: undefined };
+  });
+}
+
+function isNewlyDeleted({ bundle, deletedMs }: BundleHistory, reportedNames: ReadonlySet<string>): boolean {
+  return deletedMs === undefined && !reportedNames.has(bundle.name);
 }
 
 /** The bundles that are on the target, or that Fleet is still removing from it. */
@@ -98,8 +106,8 @@ function applyBundleReport(
   const isUnaffected = rollout.phase === "deploying" && change !== "some" && !isOpen;
   const unreadyCause = isUnready ? describeWaitCause(message.rollout, message.apps).cause : undefined;
   if (isUnaffected) return own === undefined ? [] : [{ ...own, bundle: names, unreadyCause, isSkipped: undefined }];
-  const found = own === undefined && change !== "some" ? addEarlierChange(message, names.name, parent.before) : message;
-  return updateBundleHistory(own, { parent, input: { ...input, message: found }, names }, report).map((it) => ({
+  const completed = own === undefined && change !== "some" ? addEarlierChange(message, names.name, parent.before) : message;
+  return updateBundleHistory(own, { parent, input: { ...input, message: completed }, names }, report).map((it) => ({
     ...it,
     clusters,
     unreadyCause,

@@ -20,19 +20,19 @@ export function updateHistory(stored: StoredHistory | null, input: HistoryInput)
   const before = stored && backfillLastChanges(stored.history);
   const completed = before && addLateLandings(before, message);
   const { whole, bundles = [], hasVariants = false } = message.forHistory?.bundles ?? {};
-  const [only] = bundles.length === 1 && message.rollout.bundles === 1 ? bundles : [];
+  const only = bundles.length === 1 && message.rollout.bundles === 1 ? bundles[0] : undefined;
   const scoped = only === undefined ? message : { ...message, apps: getHistorySubject(only.names, message) };
-  const own = updateHistoryState(
+  const updated = updateHistoryState(
     completed,
     { ...input, message: hasVariants ? clearNoOpChange(scoped, before, whole) : scoped },
     whole,
   );
-  if (own === null) return null;
+  if (updated === null) return null;
   const parts = {
-    ...updateBundleHistories({ before: completed, after: own }, input),
-    blocked: updateBlocked(before, own, message),
+    ...updateBundleHistories({ before: completed, after: updated }, input),
+    blocked: updateBlocked(before, updated, message),
   };
-  const history = addSingleBundleFailure({ ...own, ...parts }, message);
+  const history = addSingleBundleFailure({ ...updated, ...parts }, message);
   const mayBeSame = completed === before && history.current.commit === before?.current.commit;
   if (stored !== null && stored.unkeptMs === undefined && mayBeSame && isSameHistory(history, stored.history)) return null;
   return { history: trimHistory(history), last: { writer, sequence, createdMs } };

@@ -32,15 +32,15 @@ export function updateRollouts(before: PriorState, message: Message): readonly P
   const rest = isNewRollout ? endNewestRollout(prior.rollouts, message) : older;
   const { phase, key } = message.rollout;
   // A newer commit that has no outcome may yet turn out to be a rollout of its own.
-  const isDescribed =
+  const takesDetails =
     (isNewRollout || subject.deployedMs === undefined) && (subject.commit === key.commit || phase !== "deploying");
-  const described = isDescribed ? applyDetails(subject, { message, landings, prior }) : subject;
-  const ended = applyOutcome(described, message);
-  const blamed = attributePreexistingFailure([ended, ...markRolledBack(rest, described)], message, {
+  const detailed = takesDetails ? applyDetails(subject, { message, landings, prior }) : subject;
+  const ended = applyOutcome(detailed, message);
+  const attributed = attributePreexistingFailure([ended, ...markRolledBack(rest, detailed)], message, {
     hadFailed: subject.failure !== undefined && subject.isHeldUp !== true,
   });
-  const rollouts = isDescribed && phase === "ready" ? recordLandingEdits(blamed, message) : blamed;
-  const recoveredMs = (isDescribed ? ended.deployedMs : undefined) ?? message.createdMs;
+  const rollouts = takesDetails && phase === "ready" ? recordLandingEdits(attributed, message) : attributed;
+  const recoveredMs = (takesDetails ? ended.deployedMs : undefined) ?? message.createdMs;
   return phase === "ready" ? rollouts.map((it) => endFailure(it, recoveredMs)) : rollouts;
 }
 
@@ -168,15 +168,15 @@ function endFailure(rollout: PastRollout, untilMs: number): PastRollout {
 function markRolledBack(older: readonly PastRollout[], rollback: PastRollout): readonly PastRollout[] {
   const { commit, rolledBackFrom } = rollback;
   if (rolledBackFrom === undefined) return older;
-  const target = older.findIndex((it) => it.commit === commit);
+  const targetIndex = older.findIndex((it) => it.commit === commit);
   const rolledBackIndex = older.findIndex((it) => it.commit === rolledBackFrom);
-  const brought = older.map((it) => getRolloutLandings(it).added);
-  const firstBringing = getRolloutLandings(rollback).removed.map((taken) =>
-    brought.findIndex((it) => includesLanding(it, taken)),
+  const addedByRollout = older.map((it) => getRolloutLandings(it).added);
+  const addingIndexes = getRolloutLandings(rollback).removed.map((removed) =>
+    addedByRollout.findIndex((it) => includesLanding(it, removed)),
   );
-  const count = target === -1 ? Math.max(rolledBackIndex, 0, ...firstBringing) + 1 : target;
+  const undoneCount = targetIndex === -1 ? Math.max(rolledBackIndex, 0, ...addingIndexes) + 1 : targetIndex;
   return older.map((it, index) => {
-    const isUndone = index < count && (it.outcome !== "replaced" || index === 0);
+    const isUndone = index < undoneCount && (it.outcome !== "replaced" || index === 0);
     return isUndone ? { ...it, outcome: "rolledBack" } : it;
   });
 }
@@ -190,7 +190,8 @@ function applyLateSuccess(before: PriorState, { lastDeployedCommit, createdMs, r
   const index = rollouts.findIndex((it) => it.commit === lastDeployedCommit || (it.deployedMs ?? it.removedMs) !== undefined);
   const ran = rollouts[index];
   if (ran === undefined || (ran.deployedMs ?? ran.removedMs) !== undefined || ran.commit === running?.commit) return before;
-  const outcome = ran.outcome === "rolledBack" ? ran.outcome : ran.failure ? "recovered" : "deployed";
+  const success = ran.failure ? "recovered" : "deployed";
+  const outcome = ran.outcome === "rolledBack" ? ran.outcome : success;
   const deployed = { ...ran, outcome, endedMs: ran.endedMs ?? createdMs, deployedMs: createdMs } as const;
   return { rollouts: rollouts.with(index, deployed), running: toRunningCommit(ran, createdMs) };
 }

@@ -25,7 +25,8 @@ export function updateHistoryState(
   content: DesiredContent = {},
 ): RolloutHistory | null {
   const message = before === null ? input.message : markContentChange(input.message, before, content);
-  const after = (isRemovalRollout(message.rollout) ? applyAppRemoval : applyChange)(before, { ...input, message });
+  const apply = isRemovalRollout(message.rollout) ? applyAppRemoval : applyChange;
+  const after = apply(before, { ...input, message });
   return after && recordHistoryContent(setShownVersions(after, message), { before, message, content });
 }
 
@@ -160,10 +161,9 @@ function buildRunningCommit(
 ): RolloutHistory["running"] {
   const ran = rollouts.find((it) => (it.deployedMs ?? it.removedMs) !== undefined);
   if (ran?.deployedMs === undefined || ran.removedMs !== undefined) return before;
-  return toRunningCommit(
-    current.state === "deployed" ? current : ran.deployedMs === before?.sinceMs ? before : ran,
-    ran.deployedMs,
-  );
+  if (current.state === "deployed") return toRunningCommit(current, ran.deployedMs);
+  // `before` may be a later commit that changed nothing, and so has no rollout.
+  return toRunningCommit(ran.deployedMs === before?.sinceMs ? before : ran, ran.deployedMs);
 }
 
 /** A rollout that removes the app from the target is deployed and removed at the same time. */

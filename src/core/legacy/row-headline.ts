@@ -17,6 +17,7 @@ export function formatLegacyHeadline({ detail, offline }: Pick<CommentRow, "deta
     return `Waiting: ${[detail.opening, formatNames(detail.names, detail.count), detail.reason].filter(Boolean).join(": ")}`;
   if (detail?.kind !== "standing") return undefined;
   const time = new Date(detail.sinceMs ?? 0).toUTCString();
+  // "Tue, 05 Jan 2027 14:44:08 GMT" becomes "since 14:44 UTC on 05 Jan".
   const since = `since ${time.slice(17, 22)} UTC on ${time.slice(5, 11)}`;
   return `${preexistingPrefixes[detail.change]} ${since}${detail.beganLater === true ? "" : ", before this commit"}`;
 }

@@ -44,7 +44,7 @@ export function dispatchMessages(state: DeliveryState, now: number): DeliveryEff
     if (stream.head.phase === "queued" && getDestinationTraits(rule.config.type).keepsRow)
       deferForSettlingStages(state, { stream, rule });
     if (address.isSideLane !== true || sideLanes.admit(stream, address)) advanceHead(state, stream, now);
-    if (coordinateWithSiblings(state, stream, now) === "left") {
+    if (coordinateWithSiblings(state, stream, now) === "delegated") {
       delegated.push(stream);
       continue;
     }
@@ -76,14 +76,15 @@ export function dispatchMessages(state: DeliveryState, now: number): DeliveryEff
 const siblingsPollMs = 1_000;
 
 /** Delays a stored message until its siblings are ready, or delegates the resolve of an alert to them. */
-function coordinateWithSiblings(state: DeliveryState, stream: StreamState, now: number): "kept" | "left" {
-  if ((getMessageCause(stream.queue[0]) ?? stream.rule?.pager) === undefined || getPauseEndMs(stream) > now) return "kept";
+function coordinateWithSiblings(state: DeliveryState, stream: StreamState, now: number): "kept" | "delegated" {
+  const mayHaveSiblings = getMessageCause(stream.queue[0]) !== undefined || stream.rule?.pager !== undefined;
+  if (!mayHaveSiblings || getPauseEndMs(stream) > now) return "kept";
   const pending = getStoredHead(state, stream);
   if (pending === undefined) return "kept";
   const action = decideSendAction(state, pending, now);
   if (action === "leave") delegateToSibling(state, pending, now);
   if (action === "wait") deferHeadUntil(stream, now - (now % siblingsPollMs) + siblingsPollMs);
-  return action === "leave" ? "left" : "kept";
+  return action === "leave" ? "delegated" : "kept";
 }
 
 function decideSendAction(state: DeliveryState, pending: HeadMessage, now: number): SendAction {
@@ -101,7 +102,8 @@ function isUnstored({ head: { phase } }: StreamState): boolean {
 
 /** Returns the stream's first message if it is stored, and nothing but a pause can prevent sending it. */
 function getStoredHead(state: DeliveryState, stream: StreamState): HeadMessage | undefined {
-  const [rule, message] = [getSendingRule(state, stream), stream.queue[0]];
+  const rule = getSendingRule(state, stream);
+  const [message] = stream.queue;
   if (rule === null || message === undefined || stream.head.phase !== "stored") return undefined;
   return hasOutdatedId({ stream, rule, message }) ? undefined : { stream, rule, message };
 }
@@ -171,10 +173,10 @@ function advanceHead(state: DeliveryState, stream: StreamState, now: number): vo
     const numbered = numberHead(stream, message);
     recordIntent(stream, numbered);
     markHeadStoring(stream, now);
-    const isStored = isIntentStored(stream, numbered);
-    if (isStored) markHeadStored(stream);
-    if (isStored) markUnsavedWithoutUrgency(state, stream, now);
-    else markUnsaved(state, stream, { isUrgent: true, now });
+    if (isIntentStored(stream, numbered)) {
+      markHeadStored(stream);
+      markUnsavedWithoutUrgency(state, stream, now);
+    } else markUnsaved(state, stream, { isUrgent: true, now });
   } else if (stream.head.phase === "storing" && isIntentStored(stream, message)) markHeadStored(stream);
 }
 
@@ -207,9 +209,11 @@ function createJoinedSend(state: DeliveryState, due: DueMessage, now: number): S
   const found = collectJoinedMessages(state, due, (it) => getStoredHead(state, it));
   const joined = { ...(found[0] ?? due), message: joinMessages(found.map((it) => it.message)) };
   // A template that reads the number of apps could route the joined message differently from its parts.
-  const [{ stream, rule, message }, all] = computeRouteKey(joined) === computeRouteKey(due) ? [joined, found] : [due, [due]];
-  for (const member of all) markInFlight(state, { ...member, address: due.address }, now);
-  const parts = all.map((it) => ({ stream: it.stream.key, rule: it.rule, message: it.message }));
+  const keepsRoute = computeRouteKey(joined) === computeRouteKey(due);
+  const { stream, rule, message } = keepsRoute ? joined : due;
+  const members = keepsRoute ? found : [due];
+  for (const member of members) markInFlight(state, { ...member, address: due.address }, now);
+  const parts = members.map((it) => ({ stream: it.stream.key, rule: it.rule, message: it.message }));
   state.joinedInFlight.set(
     stream.key,
     parts.slice(1).map((it) => it.stream),

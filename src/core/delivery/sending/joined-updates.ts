@@ -74,6 +74,7 @@ export function decideSharedUpdateAction(
   const { event, cluster, sharedUpdate, createdMs } = message;
   const hasSibling = (test: (sibling: StreamState) => boolean) =>
     state.siblings.has(siblingNames.holding(sharedUpdate?.cause ?? ""), (it) => it !== stream && test(it));
+  // A problem of a whole repository is reported once, by the first of its GitRepos' streams.
   if (cluster === undefined && message.rollout.failure !== null) {
     const hasReported = (it: StreamState) => it.acknowledged?.event === event && it.sharedAlert?.id === sharedUpdate?.cause;
     if (hasSibling(hasReported)) return "leave";
@@ -81,7 +82,8 @@ export function decideSharedUpdateAction(
   }
   if (stream.head.sentMs > 0 || stream.queue.length > 1) return "send";
   const waitMs = getSiblingWaitMs(message, { hasOpenSibling: () => hasSibling((it) => it.sharedAlert !== undefined) });
-  return now < createdMs + waitMs || (now < createdMs + waitMs + storingWaitMaxMs && hasSibling(isAlmostReady)) ? "wait" : "send";
+  if (now < createdMs + waitMs) return "wait";
+  return now < createdMs + waitMs + storingWaitMaxMs && hasSibling(isAlmostReady) ? "wait" : "send";
 }
 
 /** Clusters that go offline together are detected in the same step, so that update needs no wait. */

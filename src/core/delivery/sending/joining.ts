@@ -75,13 +75,15 @@ export function collectJoinedMessages(
   due: HeadMessage,
   getStoredHead: (stream: StreamState) => HeadMessage | undefined,
 ): readonly HeadMessage[] {
-  const [cause, isLater] = [getMessageCause(due.message), due.message.appUpdate?.isLater];
+  const cause = getMessageCause(due.message);
   if (cause === undefined || !mayJoin(due)) return [due];
-  const [joinKey, route] = [computeJoinKey(due), computeRouteKey(due)];
+  const joinKey = computeJoinKey(due);
+  const route = computeRouteKey(due);
   const siblings = [...state.siblings.lookUp(siblingNames.holding(cause))].flatMap((it) => getStoredHead(it) ?? []);
   const parts = siblings.filter((it) => mayJoin(it) && computeJoinKey(it) === joinKey && computeRouteKey(it) === route);
   // A few apps can fail together by chance, and a message shows only one error.
-  const needsSameError = isLater === true && !isManyApps(parts.reduce((sum, it) => sum + (it.message.appUpdate?.count ?? 0), 0));
+  const appCount = parts.reduce((sum, it) => sum + (it.message.appUpdate?.count ?? 0), 0);
+  const needsSameError = due.message.appUpdate?.isLater === true && !isManyApps(appCount);
   const matching = needsSameError
     ? parts.filter((it) => getErrorFingerprint(it.message) === getErrorFingerprint(due.message))
     : parts;
@@ -135,12 +137,12 @@ export function selectSharedAlert(state: DeliveryState, pending: HeadMessage, wa
     (it) => it.sharedAlert !== undefined && coversFailure(it.sharedAlert, wait, appUpdate),
   );
   if (open !== undefined) return open.sharedAlert && { ...open.sharedAlert, escalations: undefined };
-  const likely = new Set([...listExpectedSiblings(state, wait)].flatMap((it) => (it.isLikely ? [it.app] : []))).size;
+  const likelyCount = new Set([...listExpectedSiblings(state, wait)].flatMap((it) => (it.isLikely ? [it.app] : []))).size;
   // A Job fails without warning, so the number of failures that will follow cannot be predicted.
   const isShared =
     appUpdate.harm === "blocked"
-      ? appUpdate.server !== undefined || likely > 0 || hasSiblingBehind(state, wait)
-      : likely > 0 && isManyApps(appUpdate.count + likely);
+      ? appUpdate.server !== undefined || likelyCount > 0 || hasSiblingBehind(state, wait)
+      : likelyCount > 0 && isManyApps(appUpdate.count + likelyCount);
   return isShared ? { ...newUnsharedAlert(pending), origin, sinceMs: wait.sinceMs } : undefined;
 }
 

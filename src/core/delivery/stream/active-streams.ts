@@ -34,7 +34,7 @@ export class ActiveStreams {
   readonly #awake = new Set<Entry>();
   readonly #sleeping = new WakeTimers<Entry>();
   /** The waitlists and the side lanes, by endpoint. */
-  readonly #waitlists = new Map<string, { readonly address: EndpointAddress; readonly wakes: WakeTimers<Entry> }>();
+  readonly #waitlists = new Map<string, { readonly address: EndpointAddress; readonly timers: WakeTimers<Entry> }>();
   readonly #lanes = new Map<string, Lane>();
   #nextOrder = 0;
 
@@ -49,8 +49,8 @@ export class ActiveStreams {
   /** The time when the first stream that is not awake becomes due; Infinity if an input must come first. */
   get soonestMs(): number {
     let next = this.#sleeping.soonestMs;
-    for (const { address, wakes } of this.#waitlists.values())
-      next = Math.min(next, Math.max(wakes.soonestMs, this.#endpoints.getAvailableMs(address)));
+    for (const { address, timers } of this.#waitlists.values())
+      next = Math.min(next, Math.max(timers.soonestMs, this.#endpoints.getAvailableMs(address)));
     return next;
   }
 
@@ -82,10 +82,10 @@ export class ActiveStreams {
   sleep(stream: StreamState, untilMs: number, address?: EndpointAddress): void {
     const entry = this.#entries.get(stream);
     if (entry === undefined || !this.#awake.delete(entry)) return;
-    const wakes = address === undefined ? this.#sleeping : this.#getWaitlist(address);
-    if (entry.timers !== wakes) entry.timers?.delete(entry);
-    entry.timers = wakes;
-    wakes.replace(entry, untilMs);
+    const timers = address === undefined ? this.#sleeping : this.#getWaitlist(address);
+    if (entry.timers !== timers) entry.timers?.delete(entry);
+    entry.timers = timers;
+    timers.replace(entry, untilMs);
   }
 
   /** The streams to visit now, in the order in which they were added. `getLane` returns a stream's side lane, or null. */
@@ -93,9 +93,9 @@ export class ActiveStreams {
     for (const { stream } of this.#sleeping.listDue(now)) this.wake(stream);
     for (const entry of this.#awake) this.#changeLane(entry, getLane(entry.stream));
     const due = [...this.#awake];
-    for (const [endpoint, { address, wakes }] of this.#waitlists) {
-      if (wakes.size === 0) this.#waitlists.delete(endpoint);
-      else if (this.#endpoints.getAvailableMs(address) <= now) for (const entry of wakes.listDue(now)) due.push(entry);
+    for (const [endpoint, { address, timers }] of this.#waitlists) {
+      if (timers.size === 0) this.#waitlists.delete(endpoint);
+      else if (this.#endpoints.getAvailableMs(address) <= now) for (const entry of timers.listDue(now)) due.push(entry);
     }
     for (const { lane } of due) if (lane !== null) lane.endpointState = "";
     const entries = due.filter((it) => it.lane === null).concat(this.#takeDueLanes());
@@ -114,9 +114,9 @@ export class ActiveStreams {
   }
 
   #getWaitlist(address: EndpointAddress): WakeTimers<Entry> {
-    const waitlist = this.#waitlists.get(address.endpoint) ?? { address, wakes: new WakeTimers<Entry>() };
+    const waitlist = this.#waitlists.get(address.endpoint) ?? { address, timers: new WakeTimers<Entry>() };
     this.#waitlists.set(address.endpoint, waitlist);
-    return waitlist.wakes;
+    return waitlist.timers;
   }
 
   #changeLane(entry: Entry, address: EndpointAddress | null): void {

@@ -7,11 +7,12 @@ import type { SendOutcome, ParkCode } from "./outcome.ts";
 /**
  * An action for the engine. The contract on the order of effects:
  *
- * 1. A `send` is returned only after the `saved` input that covers it, so the engine may send at once. 2. Effects of one call of
- * `step` are independent: they may run in any order, or at the same time. 3. Every `save`, `remove` and `send` is answered by
- * exactly one input (`saved`/`saveConflicted`/`recordSaveFailure`, `sent`). Until then, `step` returns no second effect for the
- * same Delivery or stream. 4. No effect runs after the Lease's deadline: the engine aborts its requests and forgets the state. A
- * new holder starts from the stored state.
+ * - A `send` is returned only after the `saved` input that covers it, so the engine may send at once.
+ * - Effects of one call of `step` are independent: they may run in any order, or at the same time.
+ * - Every `save`, `remove` and `send` results in exactly one input (`saved`, `saveConflicted`, `saveFailed` or `sent`). Until
+ *   then, `step` returns no second effect for the same Delivery or stream.
+ * - No effect runs after the Lease's deadline: the engine aborts its requests and discards the state. A new holder starts from
+ *   the stored state.
  */
 export type DeliveryEffect =
   | { readonly kind: "save"; readonly document: DeliveryDocument }
@@ -41,6 +42,7 @@ export interface Send extends MessageRef {
 /** A decision with its reason. engine/notes.ts turns it into metrics, logs and Kubernetes events. */
 export type DeliveryNote =
   | { readonly kind: "dropped"; readonly stream: string; readonly commit: string; readonly reason: "behind" | "diverged" }
+  /** superseded: replaced by a newer message · fellOff: dropped from a full queue. */
   | { readonly kind: "superseded" | "fellOff"; readonly stream: string; readonly count: number }
   /** `remark` is set if the message can never be shown, see `SendOutcome`. */
   | (MessageRef & Omit<Extract<SendOutcome, { kind: "delivered" }>, "thread">)

@@ -137,11 +137,11 @@ export class Endpoints {
     if (freeSlots <= 0) return Infinity;
     const tracked = this.#byName.get(endpoint);
     if (tracked === undefined) return 0;
-    const endpointInFlightMax = endpoint === host ? Infinity : freeSlots * requestsPerFreeSlot;
-    const hasRoom =
-      tracked.inFlight <
-      (isProbing(tracked) || isSideLane === true ? 1 : Math.min(endpointInFlightMax, getConcurrencyLimit(tracked.throttle)));
-    return hasRoom ? Math.max(tracked.pausedUntilMs, tracked.throttle?.nextMs ?? 0) : Infinity;
+    const shareOfHost = endpoint === host ? Infinity : freeSlots * requestsPerFreeSlot;
+    const isOneAtATime = isProbing(tracked) || isSideLane === true;
+    const inFlightMax = isOneAtATime ? 1 : Math.min(shareOfHost, getConcurrencyLimit(tracked.throttle));
+    if (tracked.inFlight >= inFlightMax) return Infinity;
+    return Math.max(tracked.pausedUntilMs, tracked.throttle?.nextMs ?? 0);
   }
 
   /** The repository's failures in a row, so that the next probe can prefer another repository. null if the endpoint is open. */
@@ -212,7 +212,8 @@ function applyOutcome(
     tracked.pausedUntilMs = outcome.notBeforeMs;
     tracked.pauseReason = { reason: outcome.reason, isOverBudget: true, sinceMs };
   }
-  if (isRetry ? outcome.endpoint === "unasked" : outcome.kind === "park" && noRequestCodes.has(outcome.code)) return;
+  const madeNoRequest = isRetry ? outcome.endpoint === "unasked" : outcome.kind === "park" && noRequestCodes.has(outcome.code);
+  if (madeNoRequest) return;
   const { endpoint, repository } = address;
   if (outcome.kind === "delivered" || outcome.kind === "park" || (isRetry && outcome.endpoint === "answered")) {
     tracked.failures = 0;

@@ -6,7 +6,7 @@ import type { WebhookThread } from "../../message/webhook/webhook-thread.ts";
  *   `thread` is set if later messages follow up on it.
  * - retry: it did not arrive. Retry from `notBeforeMs` (0: use the stream's backoff). The whole endpoint pauses until
  *   `endpointUntilMs` (a rate limit, Retry-After). `endpoint` is set if the endpoint itself did not fail: it responded and only
- *   this message failed, or it was not called.
+ *   this message failed ("answered"), or it was not called ("unasked").
  * - park: a retry cannot help (400, 401, 404, 410, 422, a missing Secret). Wait for a change, or for some minutes.
  * - unknown: it may have arrived (lost response, timeout, broken connection). Read before writing again, at the earliest 10 s
  *   after the try began, or at `settledMs` if given (the request may have been queued, or been one of several).

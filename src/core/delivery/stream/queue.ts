@@ -29,8 +29,8 @@ export interface StreamQueue {
    */
   readonly toRequeue: readonly Message[];
   /**
-   * True if the last queued message has an old text (it is in flight, or see `isRedundant` in enqueue.ts). After its delivery the rollout is
-   * reevaluated, or the newer text would never be sent.
+   * True if the last queued message has an old text (it is in flight, or see `isRedundant` in enqueue.ts). After its delivery the
+   * rollout is reevaluated, or the newer text would never be sent.
    */
   readonly isTextOutdated: boolean;
   /** The number of messages that were dropped from a full `every` queue or abandoned. */

@@ -28,7 +28,7 @@ export interface ReportedAppRecord {
   readonly serial: number;
   /** The app's content that was last deployed and healthy. Absent if there was none. */
   readonly ran?: BundleFacts | undefined;
-  /** The landings that changed the app and need no further report, by `idOf`. */
+  /** The landings that changed the app and need no further report, by `getEntryId`. */
   readonly landings: readonly string[];
   readonly failure?: ReportedFailure | undefined;
   /**

@@ -24,7 +24,8 @@ export function markShownStatesUnknown(
   const overridden = new Set(commitResults.filter(({ result }) => overridingResults.has(result)).map((it) => it.commit));
   const rolledBack = new Set(commitResults.filter(({ result }) => result === "rolledBack").map((it) => it.commit));
   const commits = journal.commits.map((it): SeenCommit => {
-    if (isCommitOpen(it) && !(it.outcome === "failed" && rolledBack.has(it.commit))) return it;
+    const isFailureRolledBack = it.outcome === "failed" && rolledBack.has(it.commit);
+    if (isCommitOpen(it) && !isFailureRolledBack) return it;
     if (it.commit === commit) return mayLeavePending || it.shows !== "ended" ? { ...it, shows: "unknown" } : it;
     if (!overridden.has(it.commit)) return it;
     // The commit's own failure is being replaced, so a failed mark on the commit must no longer be taken for that failure.

@@ -75,9 +75,9 @@ export function isStreamMuted({ orphanedFor, rule, queue }: Pick<StreamState, "o
   const isAbandoned = orphanedFor === "unreported" || (orphanedFor === "vacant" && rule?.order !== "every");
   // A target that is gone still gets the message that ends an open failure or rollout (core/reports/events/failure-gone.ts).
   const { event, endsFailure, endsRollout } = queue.at(-1) ?? {};
-  return (
-    isAbandoned && event !== "AppRemoved" && !(event === "GitRepoRemoved" && (endsFailure === true || endsRollout !== undefined))
-  );
+  const endsOpenState =
+    event === "AppRemoved" || (event === "GitRepoRemoved" && (endsFailure === true || endsRollout !== undefined));
+  return isAbandoned && !endsOpenState;
 }
 
 /**

@@ -22,6 +22,7 @@ export interface HistoryApp {
   readonly state: StageState;
 }
 
+/** "silent": the stage was deployed, and all its clusters are offline now. */
 export type StageState = CurrentState | NonNullable<StageInFleet["state"]> | "silent";
 
 /** The live fields from `StageInFleet` are absent if the reader may not see GitRepos. */
@@ -85,7 +86,7 @@ export function sortAppsBySeverity(apps: readonly HistoryApp[]): readonly Histor
 
 export function buildGitRepoApps(
   histories: readonly RolloutHistory[],
-  present: LiveStatus = emptyLiveStatus,
+  liveStatus: LiveStatus = emptyLiveStatus,
 ): readonly HistoryApp[] {
   const sorted = histories.toSorted(
     (one, other) =>
@@ -95,18 +96,18 @@ export function buildGitRepoApps(
   );
   const members = [...Map.groupBy(sorted, getSourceKey).values()].map(toAppMember);
   const groups = applyStoredAppNames(groupGitReposByApp(members), (it) => it.app);
-  return sortAppsBySeverity(groups.map((it) => buildHistoryApp(it, (history, live) => getLiveStatus(history, live, present))));
+  return sortAppsBySeverity(groups.map((it) => buildHistoryApp(it, (history, live) => getLiveStatus(history, live, liveStatus))));
 }
 
 /**
  * The apps without their retired targets. A target is retired if its history is no longer written, while another history of its
  * GitRepo is.
  */
-export function buildCurrentApps(histories: readonly RolloutHistory[], present?: LiveStatus): readonly HistoryApp[] {
+export function buildCurrentApps(histories: readonly RolloutHistory[], liveStatus?: LiveStatus): readonly HistoryApp[] {
   const retired = new Set(listRetiredHistories(histories));
   return buildGitRepoApps(
     histories.filter((it) => !retired.has(it)),
-    present,
+    liveStatus,
   );
 }
 

@@ -45,30 +45,16 @@ export function buildBundleApps(
   const guessed = groupBundlesByApp(excludeMovedBundles(buildBundleMembers(stages)));
   const parentStages = new Map(stages.map(({ stage }) => [stage.history, stage]));
   const getParentStage = (history: RolloutHistory) => parentStages.get(history.parent ?? history) as HistoryStage;
+  const needsOwnApp = (history: RolloutHistory) => history.parent !== undefined || isSplitByBundle(getParentStage(history));
   const apps = applyStoredAppNames(guessed, (it) => it.bundle.app)
-    .filter((same) =>
-      same.some(({ source }) => source.targets.some((it) => it.parent !== undefined || isSplitByBundle(getParentStage(it)))),
-    )
-    .map((same) => same.map(({ source, app }) => ({ source, app: { ...app, stage: app.stage ?? source.gitRepoApp.stage } })))
-    .map((same) =>
-      buildHistoryApp(same, (history) => {
-        const parent = getParentStage(history);
-        const offlineClusters = listStageOfflineClusters(
-          history,
-          new Map(parent.offlineClusters?.map((it) => [it.key, it.lastSeenMs])),
-        );
-        return {
-          ...getBundleLiveStatus(history, { ...parent, ...parent.inFleet }),
-          applyError: parent.applyError,
-          offlineClusters,
-        };
-      }),
-    );
-  const divided = new Set(apps.flatMap((app) => app.stages.map(({ history }) => history.parent ?? history)));
+    .filter((group) => group.some(({ source }) => source.targets.some(needsOwnApp)))
+    .map((group) => group.map(({ source, app }) => ({ source, app: { ...app, stage: app.stage ?? source.gitRepoApp.stage } })))
+    .map((group) => buildHistoryApp(group, (history) => deriveLiveStatus(history, getParentStage(history))));
+  const replacedHistories = new Set(apps.flatMap((app) => app.stages.map(({ history }) => history.parent ?? history)));
   const others = gitRepoApps.flatMap((app) =>
     restrictToStages(
       app,
-      app.stages.filter((it) => !divided.has(it.history)),
+      app.stages.filter((it) => !replacedHistories.has(it.history)),
     ),
   );
   return sortAppsBySeverity([...apps, ...others]);
@@ -108,6 +94,16 @@ function excludeMovedBundles(members: readonly BundleMember[]): readonly BundleM
   const isGone = (it: BundleMember) => it.targets.every((one) => hasHistoryEnded(one) || one.current.clusters.total === 0);
   const running = new Set(members.filter((it) => !isGone(it)).map(toKey));
   return members.filter((it) => !isGone(it) || !running.has(toKey(it)));
+}
+
+/** The live status of a bundle, derived from the stage of its GitRepo. */
+function deriveLiveStatus(history: RolloutHistory, parent: HistoryStage): LiveStageStatus {
+  const lastCheckins = new Map(parent.offlineClusters?.map((it) => [it.key, it.lastSeenMs]));
+  return {
+    ...getBundleLiveStatus(history, { ...parent, ...parent.inFleet }),
+    applyError: parent.applyError,
+    offlineClusters: listStageOfflineClusters(history, lastCheckins),
+  };
 }
 
 /**

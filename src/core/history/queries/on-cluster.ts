@@ -50,7 +50,9 @@ export function getClusterContents(
     const { state: stageState } = stage.inFleet ?? stage;
     const isReady = present === undefined ? stageState === "deployed" : present.ready === 1;
     const followsStage = current.state !== "deployed" || stageState === "behind";
-    const state = followsStage ? stageState : cluster.isBehind ? "waiting" : isReady ? "deployed" : "unready";
+    const readiness = isReady ? "deployed" : "unready";
+    const clusterState = cluster.isBehind ? "waiting" : readiness;
+    const state = followsStage ? stageState : clusterState;
     const offlineClusters = stage.offlineClusters?.filter((it) => it.name === cluster.name);
     return [
       applyOfflineClusters(
@@ -85,10 +87,10 @@ export function selectClusterVersions<Commit extends RunningCommit>(
 ): Commit {
   const own = cluster && commit.groups?.find((it) => it.clusters?.includes(cluster.name) !== false);
   if (own === undefined) return commit;
-  const isOwn = (it: Version) => it.kind === "pin" || it.isSetInValues === true;
+  const isCommonToAll = (it: Version) => it.kind === "pin" || it.isSetInValues === true;
   return {
     ...commit,
-    versions: normalizeVersions([...(commit.versions ?? []).filter(isOwn), ...own.versions]),
+    versions: normalizeVersions([...(commit.versions ?? []).filter(isCommonToAll), ...own.versions]),
     groups: undefined,
   };
 }
@@ -103,7 +105,7 @@ export function groupClustersByVersion({ groups = [] }: Pick<RunningCommit, "gro
 }
 
 /** One line on the clusters that differ from the rest of a stage, and on bundles that have no row; "" if there are none. */
-export function formatStageNote({ onCluster: own, history, offlineClusters }: HistoryStage): string {
+export function formatStageNote({ onCluster, history, offlineClusters }: HistoryStage): string {
   const { current, running, clusters = [], bundleCount, bundles } = history;
   const names = current.state === "deployed" ? clusters.filter((it) => it.isBehind).map((it) => it.name) : [];
   const groups = groupClustersByVersion(running ?? {}, history).map(({ versions, clusters: some }, _, all) => {
@@ -112,8 +114,8 @@ export function formatStageNote({ onCluster: own, history, offlineClusters }: Hi
     );
     return `${differing.map(formatVersion).join(", ") || "no other known version"} on ${formatNameList(some, some.length)}`;
   });
-  const clusterNotes =
-    own === undefined ? [...groups, names.length === 0 ? "" : `excluded: ${formatNameList(names, names.length)}`] : [own.note];
+  const excluded = names.length === 0 ? "" : `excluded: ${formatNameList(names, names.length)}`;
+  const clusterNotes = onCluster === undefined ? [...groups, excluded] : [onCluster.note];
   const unlisted =
     bundleCount !== undefined && bundles === undefined ? `too many bundles to list (${bundleCount}): split the GitRepo` : "";
   return [formatOfflineClusters(offlineClusters), ...clusterNotes, unlisted].filter(Boolean).join("; ");

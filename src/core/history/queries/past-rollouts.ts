@@ -25,11 +25,11 @@ export function listPastRollouts({ rollouts, parent, bundle, knownSinceMs }: Rol
 export function getShownOutcome(rollout: PastRollout, rollouts: readonly PastRollout[]): ShownOutcome {
   const { outcome, isHeldUp } = rollout;
   if (outcome !== "rolledBack") return outcome === "failed" && isHeldUp === true ? "heldUp" : outcome;
-  const own = getOutcomeBeforeRollback(rollout);
-  const hasFailed = (own === "failed" || own === "degraded") && isHeldUp !== true;
-  const isAsBefore =
+  const earlierOutcome = getOutcomeBeforeRollback(rollout);
+  const hasFailed = (earlierOutcome === "failed" || earlierOutcome === "degraded") && isHeldUp !== true;
+  const isDeployedAgain =
     rollout.deployedMs !== undefined && !wasNewestAtRollback(rollout, rollouts) && hasReturned(rollout, rollouts);
-  return hasFailed || isAsBefore ? own : outcome;
+  return hasFailed || isDeployedAgain ? earlierOutcome : outcome;
 }
 
 /** True for the rollout that was the newest when a rollback came. Each rollback has exactly one. */

@@ -63,23 +63,25 @@ const stateByRemoval: Readonly<Record<RemovedPullRequest["by"], PresenceState>> 
 export function getChangePresence(history: RolloutHistory, change: HistoryChange): ChangePresence | null {
   const { rollouts } = history;
   const filters = createChangeFilters(history, change);
-  const named = rollouts.find((it) => filters.adds(it) || filters.findRemoval(it) !== undefined);
-  if (named === undefined) return null;
+  const lastListing = rollouts.find((it) => filters.adds(it) || filters.findRemoval(it) !== undefined);
+  if (lastListing === undefined) return null;
   const ended = getEndedPresence(history);
   const settled = getSettledPresence(history, change, filters);
   const hasRun = settled?.state === "runs" || settled?.state === "ran";
   if (ended !== null) return history.isRetired === true && hasRun ? { ...settled, state: "ran" } : ended;
   const unfinished = listUnfinishedRollouts(history);
   if (hasRun) {
-    const arrival = { addedBy: settled.rollout ?? named, change, history };
+    const arrival = { addedBy: settled.rollout ?? lastListing, change, history };
     const leaving = unfinished.find((it) => filters.findRemoval(it) !== undefined || rollsBack(it, arrival));
     if (leaving !== undefined) return { state: "leaving", sinceMs: leaving.startedMs, rollout: leaving };
     const edit = findLandingEdit(getEntryId({ number: change.number ?? 0, commit: change.commit }), rollouts);
     if (edit !== undefined) return { ...settled, state: edit.isSuperseded ? "superseded" : "ran", by: edit.by };
     return settled.state === "runs" ? applyDegradation(settled, history) : settled;
   }
-  if (settled !== null && !(unfinished.includes(named) && filters.adds(named))) return settled;
-  return filters.adds(named) ? getUnfinishedPresence(history, named, change) : getRemovalPresence(named, unfinished);
+  if (settled !== null && !(unfinished.includes(lastListing) && filters.adds(lastListing))) return settled;
+  return filters.adds(lastListing)
+    ? getUnfinishedPresence(history, lastListing, change)
+    : getRemovalPresence(lastListing, unfinished);
 }
 
 /** A change that runs is "degraded" while its stage is degraded, or while the failure of its rollout lasts. */
@@ -161,11 +163,11 @@ function getSettledPresence(
   // A push that the rollouts list is followed like a pull request. For any other commit, the rollouts do not show a revert.
   const isListed =
     rollout.pushes?.some((it) => it.commit === change.commit) === true && later.every((it) => it.pushes !== undefined);
-  const isCommit = change.number === undefined && !isListed;
+  const isUnlistedCommit = change.number === undefined && !isListed;
   const rollback = later.findLast((it) => rollsBack(it, { addedBy: rollout, change, history }));
   // After a rollback, a newer commit usually has the change again. Only a complete list of pull requests shows that it does not.
   const since = rollback === undefined ? later : later.slice(0, later.indexOf(rollback));
-  const incomplete = since.findLast((it) => (isCommit ? rollback !== undefined : it.mayLackPullRequests === true));
+  const incomplete = since.findLast((it) => (isUnlistedCommit ? rollback !== undefined : it.mayLackPullRequests === true));
   if (incomplete !== undefined) return { state: "unknown", unknownReason: "incompleteRollout", rollout: incomplete };
   const removal = findRemoval(rollout);
   if (removal !== undefined)
@@ -173,14 +175,15 @@ function getSettledPresence(
   if (rollback !== undefined) return { state: "rolledBack", sinceMs: rollback.deployedMs, rollout: rollback };
   if (rollout.outcome === "rolledBack" && ownAndNewer.every((it) => it === rollout || it.rolledBackFrom === undefined))
     return { state: "rolledBack" };
-  // A rollback to a pull request's own commit lists it again, although it has run all the time.
-  const older = deployed.slice(index + 1);
-  const end = older.findIndex(
-    (it) => isCommit || findRemoval(it) !== undefined || it.outcome === "rolledBack" || it.removedMs !== undefined,
-  );
-  const first = (end === -1 ? older : older.slice(0, end)).findLast(adds) ?? rollout;
+  const first = isUnlistedCommit ? rollout : (findFirstOfRun(deployed.slice(index + 1), { adds, findRemoval }) ?? rollout);
   const sinceMs = first.wasFound === true ? undefined : first.deployedMs;
-  return { state: isCommit && later.length > 0 ? "ran" : "runs", sinceMs, rollout: first };
+  return { state: isUnlistedCommit && later.length > 0 ? "ran" : "runs", sinceMs, rollout: first };
+}
+
+/** The oldest rollout since which the change has run without a break. A rollback to its own commit lists a change again. */
+function findFirstOfRun(older: readonly PastRollout[], { adds, findRemoval }: ChangeFilters): PastRollout | undefined {
+  const end = older.findIndex((it) => findRemoval(it) !== undefined || it.outcome === "rolledBack" || it.removedMs !== undefined);
+  return (end === -1 ? older : older.slice(0, end)).findLast(adds);
 }
 
 interface Arrival {

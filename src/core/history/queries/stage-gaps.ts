@@ -68,11 +68,11 @@ function addVersionGap(byCommits: StageGap): StageGap {
   const isSameSource = from.history.running?.commit === to.history.running?.commit || isSameBranch(from.history, to.history);
   if (changes.length > 0 || !isSameSource) return byCommits;
   const { versions, areAllKnown, areAllOrdered } = compareVersions(from, to, (it) => it.kind !== "pin");
-  const mayHide = [from, to].some((it) => it.history.hasOwnValues) && !areAllKnown;
+  const mayHideVersions = [from, to].some((it) => it.history.hasOwnValues) && !areAllKnown;
   return {
     ...byCommits,
-    ...((versions.length > 0 || mayHide) && { versions }),
-    isComplete: isComplete && !mayHide && areAllOrdered,
+    ...((versions.length > 0 || mayHideVersions) && { versions }),
+    isComplete: isComplete && !mayHideVersions && areAllOrdered,
   };
 }
 
@@ -97,52 +97,57 @@ function compareByVersions(from: HistoryStage, to: HistoryStage): StageGap {
 
 /** Compares the running versions. An image or chart that only one stage lists is skipped, because the lists may be incomplete. */
 function compareVersions(from: HistoryStage, to: HistoryStage, isIncluded: (version: Version) => boolean = () => true) {
-  const [ahead = [], behind = []] = [from, to].map((it) => it.history.running?.versions);
-  const compared = ahead.filter(isIncluded).map((version) => ({
+  const fromVersions = from.history.running?.versions ?? [];
+  const toVersions = to.history.running?.versions ?? [];
+  const compared = fromVersions.filter(isIncluded).map((version) => ({
     version,
-    instead: [...new Set(behind.filter((it) => isSameArtifact(it, version)).map((it) => it.version))],
+    instead: [...new Set(toVersions.filter((it) => isSameArtifact(it, version)).map((it) => it.version))],
   }));
   // A revert may reach the later stage first. The later stage then runs what the earlier stage is about to run.
   const { current } = from.history;
-  const coming = current.commit === to.history.running?.commit ? (current.versions ?? []) : [];
+  const pendingVersions = current.commit === to.history.running?.commit ? (current.versions ?? []) : [];
   const isBeingReverted = (version: Version, instead: readonly string[]) =>
-    !coming.some((it) => isSameVersion(it, version)) &&
-    coming.some((it) => isSameArtifact(it, version) && instead.includes(it.version));
+    !pendingVersions.some((it) => isSameVersion(it, version)) &&
+    pendingVersions.some((it) => isSameArtifact(it, version) && instead.includes(it.version));
   const differing = compared.filter(
     ({ version, instead }) => instead.length > 0 && !instead.includes(version.version) && !isBeingReverted(version, instead),
   );
+  // For each differing version: whether it is newer than each version of the later stage, or undefined if that is not known.
   const orders = differing.map(({ version, instead }) =>
     instead.map((it) => isNewerVersion(version, it, [from.history, to.history])),
   );
   // Equal chart versions can hide different image tags in Helm values, so a chart's version alone may not prove equality.
-  const wanted = getHelmOpName(from.history.gitRepo) === null ? "image" : "chart";
-  const [one, other] = [from, to].map(({ history }) =>
-    history.current.state === "deployed" && history.stamp !== undefined
-      ? serializeDigest(parseBundleRevision(history.stamp))
-      : undefined,
-  );
-  const isEqual = one !== undefined && one === other;
+  const decisiveKind = getHelmOpName(from.history.gitRepo) === null ? "image" : "chart";
+  const fromDigest = getDeployedDigest(from);
+  const hasSameContent = fromDigest !== undefined && fromDigest === getDeployedDigest(to);
   return {
     versions: differing.filter((_, index) => orders[index]?.includes(true)),
     differs: differing.length > 0,
-    areAllKnown: isEqual || (ahead.some((it) => it.kind === wanted) && compared.every((it) => it.instead.length > 0)),
+    areAllKnown:
+      hasSameContent || (fromVersions.some((it) => it.kind === decisiveKind) && compared.every((it) => it.instead.length > 0)),
     areAllOrdered: orders.every((it) => it.includes(true) || !it.includes(undefined)),
   };
 }
 
+function getDeployedDigest({ history: { current, stamp } }: HistoryStage): string | undefined {
+  return current.state === "deployed" && stamp !== undefined ? serializeDigest(parseBundleRevision(stamp)) : undefined;
+}
+
+/** Lists the changes that `from` has deployed since the commit that `to` runs, and that `to` does not have. */
 function compareByCommits(from: HistoryStage, to: HistoryStage): StageGap {
-  const [ahead, behind] = [from.history.running?.commit, to.history.running?.commit];
-  if (ahead === behind) return { from, to, changes: [], isComplete: ahead !== undefined };
+  const fromCommit = from.history.running?.commit;
+  const toCommit = to.history.running?.commit;
+  if (fromCommit === toCommit) return { from, to, changes: [], isComplete: fromCommit !== undefined };
   const deployed = from.history.rollouts.filter(isRolloutDeployed);
-  const shared = deployed.findIndex((it) => it.commit === behind);
+  const shared = deployed.findIndex((it) => it.commit === toCommit);
   const newer = shared === -1 ? deployed : deployed.slice(0, shared);
   const unseen = listUnseenRollouts(from, to).filter((it) => newer.includes(it));
   // A commit that the later stage has seen, and whose change it does not wait for, was for other stages.
   const isAwaited = (change: HistoryChange) => awaitedStates.has(getChangePresence(to.history, change)?.state);
-  const offered = newer.flatMap((it) =>
+  const possiblyMissing = newer.flatMap((it) =>
     listRolloutChanges(it, from.history).filter((change) => unseen.includes(it) || isAwaited(change)),
   );
-  const candidates = new Map(offered.map((it) => [it.number ?? it.commit, it]));
+  const candidates = new Map(possiblyMissing.map((it) => [it.number ?? it.commit, it]));
   const evaluated = [...candidates.values()].flatMap((change) => {
     const [earlierState, laterState] = locateChangeInStages({ stages: [from, to] }, change).map((it) => it.state);
     if (presentStates.has(laterState) || !(presentStates.has(earlierState) || uncertainStates.has(earlierState))) return [];

@@ -32,7 +32,8 @@ export function compareStageWithFleet(
     current.state === "deployed" ? describeUnexplainedProblem(fleet, { live, isCounted: present !== undefined }) : "";
   const isUnready =
     current.state === "deployed" && present !== undefined && present.ready + countExpectedUnready(history) < present.total;
-  const state = unexplained === "" ? (isUnready ? "unready" : undefined) : "behind";
+  const stateByCounts = isUnready ? "unready" : undefined;
+  const state = unexplained === "" ? stateByCounts : "behind";
   // Where Fleet contradicts the history, the new commit may be the cause.
   const isLagTolerated = state === undefined && settlingTargets.includes(target);
   const lines = [

@@ -69,16 +69,16 @@ function findRevertedRollouts(rollouts: readonly PastRollout[]): RevertTimes {
     const { deployedMs, wasFound, rolledBackFrom } = rollout;
     if (deployedMs === undefined || wasFound === true) continue;
     const { added, removed } = getRolloutLandings(rollout);
-    const returned = new Set(added.map((it) => it.mergeCommit));
+    const addedCommits = new Set(added.map((it) => it.mergeCommit));
     for (const { mergeCommit, by } of removed) {
       const firstRollout = firstRollouts.get(mergeCommit);
       // Reverting a revert brings a change back. That does not make the first revert a failure.
-      const isRevert =
-        firstRollout !== undefined && getRolloutLandings(firstRollout).removed.some((it) => returned.has(it.mergeCommit));
-      if (by === "revert" && firstRollout !== undefined && !isRevert && !reverted.has(firstRollout))
+      const revertsRevert =
+        firstRollout !== undefined && getRolloutLandings(firstRollout).removed.some((it) => addedCommits.has(it.mergeCommit));
+      if (by === "revert" && firstRollout !== undefined && !revertsRevert && !reverted.has(firstRollout))
         reverted.set(firstRollout, deployedMs);
     }
-    if (rolledBackFrom === undefined) for (const commit of returned) firstRollouts.set(commit, rollout);
+    if (rolledBackFrom === undefined) for (const commit of addedCommits) firstRollouts.set(commit, rollout);
   }
   return reverted;
 }
@@ -89,9 +89,9 @@ function listLeadTimes(rollouts: readonly PastRollout[], fromMs: number): readon
   // The rollouts are newest first, so the first run is set last.
   for (const { pullRequests, deployedMs, startedMs, wasFound, rolledBackFrom } of rollouts) {
     if (deployedMs === undefined) continue;
-    const counts = startedMs >= fromMs && wasFound !== true && rolledBackFrom === undefined;
+    const isCounted = startedMs >= fromMs && wasFound !== true && rolledBackFrom === undefined;
     for (const { mergeCommit, mergedMs } of pullRequests)
-      firstRuns.set(mergeCommit, counts && mergedMs !== undefined && mergedMs <= deployedMs ? deployedMs - mergedMs : null);
+      firstRuns.set(mergeCommit, isCounted && mergedMs !== undefined && mergedMs <= deployedMs ? deployedMs - mergedMs : null);
   }
   return [...firstRuns.values()].filter((it) => it !== null);
 }

@@ -31,10 +31,12 @@ export function assignStageNames(all: readonly StagedHistory[]): ReadonlyMap<Rol
   const byStageName = Map.groupBy(all, (it) => formatStage(it.history.target, it.stage));
   const named = [...byStageName].flatMap(([stage, same]) => {
     const histories = same.map((it) => it.history);
+    const getFallbackName = ({ isRetired }: RolloutHistory) => {
+      if (all.length === 1) return "";
+      return isRetired === true ? "(all)" : "(others)";
+    };
     if (same.length === 1 && (stage !== "" || hasOneSource))
-      return histories.map(
-        (it) => [it, { name: stage || (all.length === 1 ? "" : it.isRetired === true ? "(all)" : "(others)") }] as const,
-      );
+      return histories.map((it) => [it, { name: stage || getFallbackName(it) }] as const);
     const getQualifier = selectQualifier(histories);
     const isCluster = (stage === "" && (getQualifier === formatFewClusters || getQualifier === formatClusters)) || undefined;
     return histories.map(

@@ -23,24 +23,25 @@ export function sortByStageOrder<Member extends AppSource & { readonly hasGate: 
   const guessed = members
     .map((member) => ({
       member,
-      place: guessStageRank(member, { members, common, commonInBundles }),
+      rank: guessStageRank(member, { members, common, commonInBundles }),
       order: member.labels?.order,
     }))
-    .sort((one, other) => one.place - other.place || Number(other.member.hasGate) - Number(one.member.hasGate));
+    .sort((one, other) => one.rank - other.rank || Number(other.member.hasGate) - Number(one.member.hasGate));
   const sorted = guessed.filter((it) => it.order === undefined);
   const labelled = guessed.filter((it) => it.order !== undefined).sort((one, other) => (one.order ?? 0) - (other.order ?? 0));
-  let next = 0;
+  let nextIndex = 0;
   for (const it of labelled) {
     // If some stages do not have the label `stage-order`, a small value is a position among all stages. A large value, such as
     // 20, only orders the stages that have the label.
-    const later = sorted.findIndex((other) => other.order === undefined && other.place > it.place);
+    const later = sorted.findIndex((other) => other.order === undefined && other.rank > it.rank);
     const { order = 0 } = it;
-    const wanted = order <= members.length ? order - 1 : later === -1 ? sorted.length : later;
-    next = Math.min(Math.max(next, wanted), sorted.length);
-    sorted.splice(next, 0, it);
-    next += 1;
+    const indexByRank = later === -1 ? sorted.length : later;
+    const wantedIndex = order <= members.length ? order - 1 : indexByRank;
+    nextIndex = Math.min(Math.max(nextIndex, wantedIndex), sorted.length);
+    sorted.splice(nextIndex, 0, it);
+    nextIndex += 1;
   }
-  return sorted.map(({ member, place, order }) => ({ member, step: String(order ?? `${place} ${member.hasGate}`) }));
+  return sorted.map(({ member, rank, order }) => ({ member, step: String(order ?? `${rank} ${member.hasGate}`) }));
 }
 
 /** Only what differs between the GitRepos can name a stage. So `dev` is ignored in `dev-portal-staging` and `dev-portal`. */

@@ -13,7 +13,8 @@ export function isSameArtifact(one: Version, other: Version): boolean {
 export function isNewerVersion(version: Version, other: string, histories: readonly RolloutHistory[]): boolean | undefined {
   const byNumbers = compareNumbers(version.version, other);
   if (byNumbers !== 0) return byNumbers > 0;
-  const [ownMs, otherMs] = [findFirstSeenMs(version, histories), findFirstSeenMs({ ...version, version: other }, histories)];
+  const ownMs = findFirstSeenMs(version, histories);
+  const otherMs = findFirstSeenMs({ ...version, version: other }, histories);
   // The result is never false: a version that reached the other stage later may still be older than all in the histories.
   return ownMs !== Infinity && ownMs > otherMs ? true : undefined;
 }

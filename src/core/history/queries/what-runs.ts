@@ -34,10 +34,11 @@ export function findWhatRuns(appName: string, stage: HistoryStage): { runs: Runn
   if (version && formatHistoryAppVersion(deployed) === formatHistoryAppVersion(version)) return { runs, pending: { deployed } };
   if (current.state === "deploying" || isRejected(stage)) return { runs, pending: { deployed, version } };
   const { ready, total } = current.clusters;
+  const suffix = total > 1 && stage.onCluster === undefined ? " on every cluster" : "";
   const caveat =
     ready > 0 && stage.onCluster === undefined
       ? `${version ? formatHistoryAppVersion(version) : "The change"} is ready on ${ready} of ${total} clusters`
-      : `${formatHistoryAppVersion(deployed)} may no longer be running${total > 1 && stage.onCluster === undefined ? " on every cluster" : ""}`;
+      : `${formatHistoryAppVersion(deployed)} may no longer be running${suffix}`;
   return { runs, pending: { deployed, version, caveat } };
 }
 
