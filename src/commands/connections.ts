@@ -53,10 +53,10 @@ export class Connections {
   /** Reads a Secret of the cluster. */
   async secret(reference: SecretReference, signal: AbortSignal): Promise<string> {
     const { SecretReader } = await import("../kubernetes/secret-reader.ts");
-    const { listReadableClusters: readableClusters } = await import("../kubernetes/readable-clusters.ts");
+    const { listReadableClusters } = await import("../kubernetes/readable-clusters.ts");
     const client = await this.kubernetes();
     const isKubeconfig = async (namespace: string, name: string) =>
-      isClusterKubeconfig(await (this.#clusters ??= readableClusters(client, signal)), namespace, name);
+      isClusterKubeconfig(await (this.#clusters ??= listReadableClusters(client, signal)), namespace, name);
     const policy = { requiresLabel: this.#settings.requireSecretLabel, isKubeconfig };
     return await new SecretReader({ client, policy, signal }).read(reference);
   }

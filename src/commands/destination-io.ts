@@ -5,21 +5,21 @@ import type { HttpClient } from "../http/client.ts";
 import type { HostResolver } from "../hosts/connect-hosts.ts";
 
 interface DestinationIoOptions {
-  readonly hostOf: HostResolver;
+  readonly getHost: HostResolver;
   readonly http: HttpClient;
-  readonly secret: DestinationIo["readSecret"];
+  readonly readSecret: DestinationIo["readSecret"];
   readonly slots: SlotMemories;
 }
 
 /** The real I/O for the destinations of an account. The caller adds `getRows` and `now`. */
 export function createDestinationIoFactory({
-  hostOf,
+  getHost,
   http,
-  secret: readSecret,
+  readSecret,
   slots,
 }: DestinationIoOptions): (account: HostAccount | null) => Omit<DestinationIo, "getRows" | "now"> {
   return (account) => ({
-    host: hostOf(account),
+    host: getHost(account),
     http: (request, signal) => http.request(request, signal),
     readSecret,
     withSlot: (slot, work) => slots.withSlot(slot, work),

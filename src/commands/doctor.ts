@@ -39,7 +39,7 @@ async function diagnose({ settings, connections, signal, env, stdout, printNote 
   }
   const remedies = new RemedyBuilder(settings, env);
   const namespace = settings.allNamespaces ? "" : settings.shownNamespace;
-  const diagnosis = await examineCluster({
+  const report = await examineCluster({
     reader: new UserReader(client, signal),
     remedies,
     namespace,
@@ -50,18 +50,18 @@ async function diagnose({ settings, connections, signal, env, stdout, printNote 
   const output = settings.historyOutput;
   stdout.write(
     output === "json"
-      ? toPrintableJson(toJson(diagnosis))
-      : formatDoctorReport(diagnosis, {
+      ? toPrintableJson(toJson(report))
+      : formatDoctorReport(report, {
           width: getOutputWidth(output, stdout),
           remedies,
           installNamespace: settings.installNamespace,
         }),
   );
-  if (namespace !== "" && diagnosis.workspaces.length === 0 && diagnosis.troubles !== null)
+  if (namespace !== "" && report.workspaces.length === 0 && report.troubles !== null)
     printNote(
       `the namespace ${namespace} has no clusters or GitRepos. Set -n to a Fleet workspace, or omit it to see all workspaces.`,
     );
-  return getExitCode(diagnosis);
+  return getExitCode(report);
 }
 
 function getExitCode({ findings }: DoctorReport): number {

@@ -95,14 +95,14 @@ async function explainDeployment(
   });
   const now = systemClock.now();
   const live = cluster.gitRepo({ namespace, name }, now);
-  const { rules, remarks: ruleNotes } = await readActiveRules(
+  const { rules, notes: ruleNotes } = await readActiveRules(
     client,
     { namespace, name, grants: settings.repositoryPolicy },
     signal,
   );
   const snapshot = { cluster, live, now };
-  const { verdicts, remarks: workloadNotes } = await readVerdictWorkloads(computeLiveVerdicts(rules, snapshot), snapshot, call);
-  const remarks = [...workloadNotes, ...ruleNotes];
+  const { verdicts, notes: workloadNotes } = await readVerdictWorkloads(computeLiveVerdicts(rules, snapshot), snapshot, call);
+  const notes = [...workloadNotes, ...ruleNotes];
   const overallRollout = computeOverallRollout(verdicts, snapshot);
   const stuck = listStuckReports(cluster.streams, live.view.gitRepo.uid);
   const unseen = request.mayQueryHost ? await findUnseenHead(live, rules, call) : null;
@@ -125,7 +125,7 @@ async function explainDeployment(
       }),
       targets,
       heldBack: stuck,
-      remarks,
+      remarks: notes,
     };
     return { text: `${JSON.stringify(json, null, 2)}\n`, isOk };
   }
@@ -137,7 +137,7 @@ async function explainDeployment(
       offline.length === 0 ? "" : `  ${formatOfflineNote(offline)}\n`,
       behind,
       formatStuckReports(stuck),
-      ...remarks.map((it) => `${it}\n`),
+      ...notes.map((it) => `${it}\n`),
     ].join(""),
     isOk,
   };

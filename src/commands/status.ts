@@ -29,17 +29,17 @@ export const statusHandler: HistoryHandler = ({ queryPullRequest, queryCommit, q
     const gitRepoApps = buildCurrentApps(all, present);
     const splitsLabelled = changeRef !== null || named?.some((it) => it.parent !== undefined) === true;
     const shown = filterByHistories(named ?? all, buildBundleApps(gitRepoApps, { dividesLabelled: splitsLabelled }));
-    const wholes = filterByHistories(
+    const shownGitRepoApps = filterByHistories(
       (named ?? all).map((it) => it.parent ?? it),
       gitRepoApps,
     );
     if (changeRef !== null)
-      return buildChangeOutput(addLegacyApps(changeRef, { shown, gitRepoApps: wholes }, all), changeRef, view);
-    if (cluster === "") return buildAppsOutput({ shown, gitRepoApps: wholes }, { showsMissing: named !== null }, view);
+      return buildChangeOutput(addLegacyApps(changeRef, { shown, gitRepoApps: shownGitRepoApps }, all), changeRef, view);
+    if (cluster === "") return buildAppsOutput({ shown, gitRepoApps: shownGitRepoApps }, { showsMissing: named !== null }, view);
     const { apps, unlistedCount } = getClusterContents(shown, cluster, present);
     if (apps.length > 0)
       return buildClusterOutput(
-        { shown: apps, gitRepoApps: getClusterContents(wholes, cluster, present).apps },
+        { shown: apps, gitRepoApps: getClusterContents(shownGitRepoApps, cluster, present).apps },
         { cluster, unlistedCount },
         view,
       );
@@ -70,6 +70,6 @@ function addLegacyApps(changeRef: ChangeQuery, apps: StatusApps, all: readonly R
 
 /** The apps that have one of these histories, or a bundle of one. */
 function filterByHistories(histories: readonly RolloutHistory[], apps: readonly HistoryApp[]): readonly HistoryApp[] {
-  const isNamed = new Set<RolloutHistory | undefined>(histories);
-  return apps.filter(({ stages }) => stages.some(({ history }) => isNamed.has(history) || isNamed.has(history.parent)));
+  const named = new Set<RolloutHistory | undefined>(histories);
+  return apps.filter(({ stages }) => stages.some(({ history }) => named.has(history) || named.has(history.parent)));
 }

@@ -50,7 +50,8 @@ export function buildViewForAddress(address: BoardAddress, data: BoardData): Pag
       onTarget.map((it) => ({ app, stages: [it] })),
       address,
     );
-  const stage = address.target === undefined ? selectStageForCommit(address, { stages, former: data.legacy ?? [] }) : onTarget[0];
+  const stage =
+    address.target === undefined ? selectStageForCommit(address, { stages, retired: data.legacy ?? [] }) : onTarget[0];
   if (stage !== undefined) {
     const toStageOnPage = (it: HistoryStage) => toPageStage({ name: app.name, stage: it }, shown);
     // A status without a target covers all stages, and so does the summary of its page.
@@ -68,10 +69,10 @@ export function buildViewForAddress(address: BoardAddress, data: BoardData): Pag
  */
 function selectStageForCommit(
   address: BoardAddress,
-  { stages, former }: { stages: readonly HistoryStage[]; former: readonly RolloutHistory[] },
+  { stages, retired }: { stages: readonly HistoryStage[]; retired: readonly RolloutHistory[] },
 ): HistoryStage | undefined {
   const histories = stages.map((it) => it.history);
-  const legacyHistories = listRetiredAllClusterHistories(histories, former);
+  const legacyHistories = listRetiredAllClusterHistories(histories, retired);
   const all = [...stages.toReversed(), ...buildGitRepoApps(legacyHistories).flatMap((it) => it.stages)];
   const withCommit = all.flatMap((stage) =>
     [findRolloutByAddress(stage.history, address)].flatMap((it) => (it === null ? [] : { ...it, stage })),

@@ -39,8 +39,8 @@ function describeExcludedClusters(stage: HistoryStage): string {
 }
 
 /** A GitRepo can be stuck while each of its bundles is healthy on an older commit. A block is shown above the apps instead. */
-function describeStuckGitRepo(whole: RolloutHistory | undefined): string {
-  if (whole === undefined || whole.blocked !== undefined || hasUnhealthyBundle(whole)) return "";
-  const { state, cause } = whole.current;
-  return state === "waiting" || state === "degraded" ? `${whole.gitRepo} is ${state}: ${cause}` : "";
+function describeStuckGitRepo(parent: RolloutHistory | undefined): string {
+  if (parent === undefined || parent.blocked !== undefined || hasUnhealthyBundle(parent)) return "";
+  const { state, cause } = parent.current;
+  return state === "waiting" || state === "degraded" ? `${parent.gitRepo} is ${state}: ${cause}` : "";
 }

@@ -31,30 +31,30 @@ export async function evaluateStageClusters(
   const cluster = await LiveCluster.load(client, { checkinIntervalMs, signal, only: { namespace, name } });
   const now = clock.now();
   const gitRepo = cluster.gitRepo({ namespace, name }, now);
-  const { rules, remarks, stageSources } = await readActiveRules(client, { namespace, name, grants: [] }, signal);
+  const { rules, notes: ruleNotes, stageSources } = await readActiveRules(client, { namespace, name, grants: [] }, signal);
   // The GitRepo's siblings are not read, so only its history shows that they confirm the stage in its name.
   const naming = { policy: createCommandPolicy([]), stageSources: history.app?.stage === undefined ? stageSources : undefined };
   const live = applyLiveAppNames(gitRepo, cluster, naming);
   // Another Notification may partition the clusters differently.
   const snapshot = { cluster, live, now, stageSources };
-  const own = rules
+  const stageRules = rules
     .filter((it) => getDestinationTraits(it.config.type).keepsRollouts === true)
     .flatMap((it) => splitByClusterStage(it, snapshot))
     .filter((it) => it.target === target);
-  if (own.length === 0 && target !== "")
+  if (stageRules.length === 0 && target !== "")
     return {
-      problem: ["Cannot show clusters: no readable Notification defines this target.", ...remarks].join(" "),
+      problem: ["Cannot show clusters: no readable Notification defines this target.", ...ruleNotes].join(" "),
     };
-  const verdict = selectWorstVerdict(computeLiveVerdicts(own, snapshot));
+  const verdict = selectWorstVerdict(computeLiveVerdicts(stageRules, snapshot));
   const bundles = [history.bundle, ...(history.bundles ?? []).map((it) => it.bundle)];
   const appNames = new Map(bundles.map((it) => [it?.name, it?.app?.name ?? it?.shortName]));
   const explained = explainByCluster(verdict, { now, hasStoredMemory: live.hasStoredMemory }, (it) => appNames.get(it));
-  const offline = findGitRepoOfflineClusters(live.view, now).filter(({ name: own }) =>
-    explained.clusters.some((it) => it.name === own),
+  const offline = findGitRepoOfflineClusters(live.view, now).filter(({ name: clusterName }) =>
+    explained.clusters.some((it) => it.name === clusterName),
   );
   return {
     ...explained,
-    notes: [...explained.notes, ...(offline.length > 0 ? [capitalize(formatOfflineNote(offline))] : []), ...remarks],
+    notes: [...explained.notes, ...(offline.length > 0 ? [capitalize(formatOfflineNote(offline))] : []), ...ruleNotes],
   };
 }
 

@@ -12,11 +12,11 @@ export interface PageStage extends AppInStage {
 }
 
 /** `shown` are the apps of the front page. */
-export function toPageStage(own: AppInStage, shown: readonly HistoryApp[]): PageStage {
-  const { history } = own.stage;
+export function toPageStage(appInStage: AppInStage, shown: readonly HistoryApp[]): PageStage {
+  const { history } = appInStage.stage;
   const isPart = (it: HistoryStage) => it.history === history || it.history.parent === history;
   const apps = shown.flatMap(({ name, stages }) => stages.filter(isPart).map((stage) => ({ name, stage })));
-  return { ...own, apps: apps.length > 0 ? apps : [own] };
+  return { ...appInStage, apps: apps.length > 0 ? apps : [appInStage] };
 }
 
 /** True if the stage is that of a whole GitRepo whose apps have histories of their own. */

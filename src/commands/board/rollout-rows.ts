@@ -8,12 +8,12 @@ type StageRollout = ListedRollout & { readonly name: string };
 
 /** The rows of an app's rollouts, newest first. Stages that got a change together, with the same outcome, share a row. */
 export function groupRollouts(stages: readonly Pick<AppStage, "name" | "rollouts">[]) {
-  const keyOf = (it: StageRollout) =>
+  const getKey = (it: StageRollout) =>
     JSON.stringify([it.commit, it.outcome, it.title, it.versions, it.rolledBackFrom, it.wasFound]);
   const all = stages.flatMap(({ name, rollouts }) => rollouts.map((it) => ({ ...it, name })));
   const groups: [StageRollout, ...StageRollout[]][] = [];
   for (const it of all.sort((one, other) => one.startedMs - other.startedMs)) {
-    const group = groups.findLast(([first]) => it.startedMs - first.startedMs < groupWindowMs && keyOf(first) === keyOf(it));
+    const group = groups.findLast(([first]) => it.startedMs - first.startedMs < groupWindowMs && getKey(first) === getKey(it));
     if (group === undefined || group.some(({ name }) => name === it.name)) groups.push([it]);
     else group.push(it);
   }

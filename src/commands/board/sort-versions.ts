@@ -11,7 +11,7 @@ export function sortVersionsByRelevance(
   others: readonly CommitDescription[],
   app: string,
 ): readonly Version[] {
-  const weightOf = (version: Version) => {
+  const getWeight = (version: Version) => {
     const name = getArtifactName(version);
     const sameName = others.map((other) =>
       (other.versions ?? []).filter((it) => it.kind === version.kind && getArtifactName(it) === name),
@@ -20,5 +20,5 @@ export function sortVersionsByRelevance(
     const isAppImage = version.kind === "image" && (version.isSetInValues === true || filterByAppName(app, [version]).length > 0);
     return 4 * Number(differs) + 2 * Number(version.kind === "pin") + Number(isAppImage);
   };
-  return versions.toSorted((one, other) => weightOf(other) - weightOf(one));
+  return versions.toSorted((one, other) => getWeight(other) - getWeight(one));
 }

@@ -11,11 +11,11 @@ export function traceMergedRules(valid: readonly Notification[]): readonly Expla
   const namespaced = valid.map((it) => withDefaultNamespace(it, placeholderNamespace));
   const resolution = resolveRules(namespaced);
   const byIdentity = new Map(namespaced.map((it) => [it.identity, it]));
-  const levelsOf = (rule: Rule) => listRuleNotifications(rule).flatMap((it) => byIdentity.get(it) ?? []);
+  const listLevels = (rule: Rule) => listRuleNotifications(rule).flatMap((it) => byIdentity.get(it) ?? []);
   return [...new Set(namespaced.map((it) => it.identity.namespace))].flatMap((namespace) =>
     resolveSampleRules(resolution, { ...placeholderGitRepo, namespace })
       .rules.filter((it) => listRuleNotifications(it).at(-1)?.namespace === namespace)
-      .map((rule) => ({ rule, traced: traceRule(rule, levelsOf(rule)) }))
+      .map((rule) => ({ rule, traced: traceRule(rule, listLevels(rule)) }))
       .filter(isMergedRule),
   );
 }

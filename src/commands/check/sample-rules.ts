@@ -16,7 +16,7 @@ export function resolveSampleRules(resolution: RuleResolution, gitRepo: Selected
   const narrow = new Set(groupIntoFamilies(all).flatMap((it) => it.narrow.filter(hasOwnName)));
   const shared = new Set(dedupeNotifications(all).filter((it) => !narrow.has(it)));
   const separate = all.filter((it) => !shared.has(it));
-  const ofOverrides = separate.map((override): ResolvedRules => {
+  const overrideResults = separate.map((override): ResolvedRules => {
     const above = findLevelsAbove(override, all);
     const before = resolution.getRulesForLevels(above, gitRepo).rules;
     const { rules, problems } = resolution.getRulesForLevels([...above, override], gitRepo);
@@ -25,7 +25,7 @@ export function resolveSampleRules(resolution: RuleResolution, gitRepo: Selected
       problems: problems.filter((it) => it.notification === override.identity),
     };
   });
-  const parts = [resolution.getRulesForLevels([...shared], gitRepo), ...ofOverrides];
+  const parts = [resolution.getRulesForLevels([...shared], gitRepo), ...overrideResults];
   return { rules: parts.flatMap((it) => it.rules), problems: parts.flatMap((it) => it.problems) };
 }
 

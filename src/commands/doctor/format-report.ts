@@ -15,7 +15,7 @@ import type { VersionSupport } from "./versions.ts";
 import type { ExplainedStage, WorkspaceSummary } from "./workspaces.ts";
 
 /** How much of each list is shown, so that a large fleet still fits on a screen or two. `-o wide` shows all. */
-const shownMax = { findingsOfCode: 3, workspaces: 5, stages: 8, troubles: 6, hosts: 4, names: 3, apps: 8 };
+const shownMax = { findingsOfCode: 3, workspaces: 5, stages: 8, appProblems: 6, hosts: 4, names: 3, apps: 8 };
 
 interface FormatOptions {
   /** Infinity: nothing is truncated. */
@@ -83,10 +83,10 @@ function formatFinding({ severity, code, message, commands }: DoctorFinding, wid
 }
 
 function formatWorkspace({ namespace, clusters, appsApart, gitRepos, apps }: WorkspaceSummary, width: number): string {
-  const buildRows = <Item extends ExplainedStage>(items: readonly Item[], nameOf: (item: Item) => string, prefix: string) =>
+  const buildRows = <Item extends ExplainedStage>(items: readonly Item[], getName: (item: Item) => string, prefix: string) =>
     [...Map.groupBy(items, (it) => JSON.stringify([it.stage, it.isProduction, it.why])).values()].flatMap((group) =>
       group.slice(0, 1).map(({ stage, isProduction, why }) => {
-        const names = formatNames(group.map(nameOf), { max: shownMax.names, width });
+        const names = formatNames(group.map(getName), { max: shownMax.names, width });
         return [stage || "(none)", isProduction ? "yes" : "no", why, prefix + names];
       }),
     );
@@ -127,7 +127,7 @@ function formatAppProblems({ troubles, silentClusters, workspaces }: DoctorRepor
     }),
   );
   const explainCommand = remedies.signalman(["explain", first.gitRepo]);
-  return `Apps with problems (for details: ${explainCommand})\n${joinTruncated(lines, { max: shownMax.troubles, what: "problems", width })}${offlineLine}`;
+  return `Apps with problems (for details: ${explainCommand})\n${joinTruncated(lines, { max: shownMax.appProblems, what: "problems", width })}${offlineLine}`;
 }
 
 function formatHosts({ gitHosts }: DoctorReport, width: number): string {

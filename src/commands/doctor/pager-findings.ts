@@ -61,11 +61,11 @@ function listPagerRules({ notifications }: CoreState, { view: { gitRepo } }: Sur
   return notifications.resolution.getRules(gitRepo).rules.filter((it) => isPager(it) && !isMutedFor(it, gitRepo));
 }
 
-function listUncoveredApps(state: CoreState, evaluated: SurveyedGitRepo): readonly string[] {
-  const covers = listPagerRules(state, evaluated).map((rule) => createCoverageTest(state, { rule, evaluated }));
-  const uncovered = evaluated.deployments.filter((it) => it.stage.isProduction && !covers.some((cover) => cover(it)));
+function listUncoveredApps(state: CoreState, surveyed: SurveyedGitRepo): readonly string[] {
+  const covers = listPagerRules(state, surveyed).map((rule) => createCoverageTest(state, { rule, surveyed }));
+  const uncovered = surveyed.deployments.filter((it) => it.stage.isProduction && !covers.some((cover) => cover(it)));
   const bundles = new Set(uncovered.map((it) => it.deployment.bundleName));
-  return [...bundles].map((it) => getBundleApp(evaluated.view.gitRepo, it).name);
+  return [...bundles].map((it) => getBundleApp(surveyed.view.gitRepo, it).name);
 }
 
 /**
@@ -74,8 +74,8 @@ function listUncoveredApps(state: CoreState, evaluated: SurveyedGitRepo): readon
  */
 function createCoverageTest(
   state: CoreState,
-  { rule, evaluated: { view, apps } }: { rule: Rule; evaluated: SurveyedGitRepo },
-): (placed: StagedDeployment) => boolean {
+  { rule, surveyed: { view, apps } }: { rule: Rule; surveyed: SurveyedGitRepo },
+): (staged: StagedDeployment) => boolean {
   const resolver = getStageResolver(state, view, rule.targets);
   const bundles = new Map([...view.bundles.values()].map((it) => [it.name, it]));
   const sampleFields = { target: rule.target, gitRepo: toMessageGitRepo(view.gitRepo) };

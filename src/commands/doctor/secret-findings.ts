@@ -59,9 +59,9 @@ export async function findSecretProblems(
     if (problem === forbidden) unreadable.add(getSecretPath(first));
     else if (problem !== null) for (const it of group) failures.push({ ...it, ...problem });
   }
-  const findings = [...Map.groupBy(failures, (it) => `${getSecretPath(it)} ${it.fault} ${it.why}`).values()].map((group) => {
+  const findings = [...Map.groupBy(failures, (it) => `${getSecretPath(it)} ${it.kind} ${it.why}`).values()].map((group) => {
     const [first] = group as [RequiredKey & Problem];
-    const problem = isFleetCredential(context.gitRepos, first) ? ({ fault: "fleetCredential" } as const) : first;
+    const problem = isFleetCredential(context.gitRepos, first) ? ({ kind: "fleetCredential" } as const) : first;
     const keys = [...new Set(group.map((it) => it.key))];
     const { found, remedy, commands } = buildSecretRemedy(first, { ...problem, keys }, context.remedies);
     return createFinding(group, found, { message: remedy, commands });
@@ -95,12 +95,12 @@ async function findProblem(required: RequiredKey, context: SecretCheckContext): 
     await readSecret(required);
   } catch (error) {
     if (error instanceof SecretForbiddenError) return forbidden;
-    if (error instanceof SecretMissingError) return { fault: error.finding.problem };
+    if (error instanceof SecretMissingError) return { kind: error.finding.problem };
     throw error;
   }
   const error = await verifySecrets(required.need, { readSecret }, context.reader.signal).catch((it: unknown) => it);
   const isSameKey = (it: SecretReference) => getSecretPath(it) === getSecretPath(required) && it.key === required.key;
-  return error instanceof UnusableSecretError && isSameKey(error.reference) ? { fault: "unusable", why: error.why } : null;
+  return error instanceof UnusableSecretError && isSameKey(error.reference) ? { kind: "unusable", why: error.why } : null;
 }
 
 /** The Notification that names the Secret: the lowest override that does, or else the one that has the destination. */

@@ -5,7 +5,7 @@ import { buildSecretLabelArgs } from "../../secrets/secret-policy.ts";
 import type { RemedyBuilder } from "./remedies.ts";
 
 export interface DoctorSecretProblem {
-  readonly fault: SecretProblem | "unusable" | "fleetCredential";
+  readonly kind: SecretProblem | "unusable" | "fleetCredential";
   /** The keys that need a value. */
   readonly keys: readonly string[];
   /** See `UnusableSecretError.why`. */
@@ -15,7 +15,7 @@ export interface DoctorSecretProblem {
 /** `found` is the start of a sentence, and `remedy` is a whole sentence. */
 export function buildSecretRemedy(
   secret: { readonly namespace: string; readonly name: string },
-  { fault, keys, why }: DoctorSecretProblem,
+  { kind, keys, why }: DoctorSecretProblem,
   remedies: RemedyBuilder,
 ): { readonly found: string; readonly remedy: string; readonly commands: readonly ShellCommand[] } {
   const { namespace, name } = secret;
@@ -35,7 +35,7 @@ export function buildSecretRemedy(
     keys.map((it) => `"${it}"`),
     0,
   );
-  switch (fault) {
+  switch (kind) {
     case "absent":
       return { found: `${subject} does not exist`, remedy: storeInstruction, commands: [remedies.kubectl(...create), label] };
     case "noKey":
@@ -54,7 +54,7 @@ export function buildSecretRemedy(
       };
     default:
       return {
-        found: `${subject} contains ${fault === "fleetCredential" ? "the credentials of a GitRepo or HelmOp" : "the credentials or values of a cluster"}`,
+        found: `${subject} contains ${kind === "fleetCredential" ? "the credentials of a GitRepo or HelmOp" : "the credentials or values of a cluster"}`,
         remedy: "Use a dedicated Secret for this destination.",
         commands: [],
       };

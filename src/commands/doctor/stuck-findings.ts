@@ -30,12 +30,12 @@ export function checkStuckReports(uses: readonly PreflightRuleUse[], context: Ch
   // A comment proves nothing, because it also counts as sent if there is no pull request to write to.
   const delivered = streams.filter((it) => getDestinationTraits(it.destinationType).marksCommits && it.lastSentMs > 0);
   const writableRepos = new Set(delivered.map((it) => parseRepositoryKey(it.repo)));
-  const stuck = streams.flatMap(({ stuck: own, identity, destinationType, repo }) => {
-    if (own === undefined || !isShown(identity.gitRepoNamespace)) return [];
+  const stuck = streams.flatMap(({ stuck: details, identity, destinationType, repo }) => {
+    if (details === undefined || !isShown(identity.gitRepoNamespace)) return [];
     const key = parseRepositoryKey(repo);
     const mayBeForeign =
       isHostKind(destinationType) && !writableRepos.has(key) && context.denied.has(getNotificationKey(identity.notification));
-    return { ...own, identity, foreignRepo: mayBeForeign ? key : "" };
+    return { ...details, identity, foreignRepo: mayBeForeign ? key : "" };
   });
   const groups = Map.groupBy(
     stuck.sort((one, other) => one.sinceMs - other.sinceMs),
@@ -45,13 +45,13 @@ export function checkStuckReports(uses: readonly PreflightRuleUse[], context: Ch
   const usesByRepo = Map.groupBy(uses, (it) =>
     isOnHost(it.rule.config) && it.gitRepo !== null ? parseRepositoryKey(it.gitRepo.repo) : null,
   );
-  return [...groups.values()].flatMap((own): DoctorFinding | [] => {
-    if (own[0] === undefined) return [];
-    const { identity, reason, sinceMs, foreignRepo } = own[0];
-    const subjects = formatNameList([...new Set(own.map((it) => describeSubject(it.identity)))], 0);
-    const destinations = formatNameList([...new Set(own.map((it) => `"${it.identity.destination}"`))], 0);
+  return [...groups.values()].flatMap((group): DoctorFinding | [] => {
+    if (group[0] === undefined) return [];
+    const { identity, reason, sinceMs, foreignRepo } = group[0];
+    const subjects = formatNameList([...new Set(group.map((it) => describeSubject(it.identity)))], 0);
+    const destinations = formatNameList([...new Set(group.map((it) => `"${it.identity.destination}"`))], 0);
     const message =
-      `Stuck for ${formatRoughDuration(now - sinceMs)}: ${formatNounCount(own.length, "message")} from ${formatNotificationName(identity.notification)} ` +
+      `Stuck for ${formatRoughDuration(now - sinceMs)}: ${formatNounCount(group.length, "message")} from ${formatNotificationName(identity.notification)} ` +
       `to ${destinations}, about ${subjects}. Cause: ${redactSecrets(reason).replace(/\.$/, "")}.`;
     const commands = [context.remedies.kubectl("get", "deliveries", { "--namespace": identity.gitRepoNamespace })];
     const finding = {

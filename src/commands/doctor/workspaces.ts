@@ -66,18 +66,18 @@ function explainClusterStage(state: CoreState, cluster: ClusterRecord): Explaine
   const stages = getClusterStages(state, cluster.namespace);
   const explicit = stages.getForCluster(cluster);
   const { name: stage, isProduction } = getClusterStage(state, cluster);
-  const evidence = stages.getDecidingHint(cluster);
-  if (evidence === null) return { stage, isProduction, why: "no stage is set" };
+  const hint = stages.getDecidingHint(cluster);
+  if (hint === null) return { stage, isProduction, why: "no stage is set" };
   return {
     stage,
     isProduction,
-    why: explicit.isProduction === undefined ? `${describeEvidence(evidence)} is not a known stage` : describeEvidence(evidence),
+    why: explicit.isProduction === undefined ? `${describeStageHint(hint)} is not a known stage` : describeStageHint(hint),
   };
 }
 
-function describeEvidence(evidence: StageHint): string {
-  if (evidence.kind === "label") return `label ${evidence.key}=${evidence.text}`;
-  return evidence.kind === "target" ? `target ${evidence.text}` : "cluster name";
+function describeStageHint(hint: StageHint): string {
+  if (hint.kind === "label") return `label ${hint.key}=${hint.text}`;
+  return hint.kind === "target" ? `target ${hint.text}` : "cluster name";
 }
 
 function listAppsWithOwnStage(state: CoreState, { view, deployments }: SurveyedGitRepo): WorkspaceSummary["appsApart"] {

@@ -10,13 +10,13 @@ export async function readActiveRules(
   client: KubernetesClient,
   request: Parameters<typeof explainRules>[1],
   signal: AbortSignal,
-): Promise<{ rules: readonly Rule[]; remarks: readonly string[]; stageSources?: StageSources }> {
+): Promise<{ rules: readonly Rule[]; notes: readonly string[]; stageSources?: StageSources }> {
   try {
     const { rules, stageSources } = await explainRules(client, request, signal);
-    return { rules: rules.map((it) => it.rule).filter((it) => !it.suspended), remarks: [], stageSources };
+    return { rules: rules.map((it) => it.rule).filter((it) => !it.suspended), notes: [], stageSources };
   } catch (error) {
     if (!(error instanceof KubernetesError)) throw error;
     const note = `This result uses the default settings and no targets, because the Notifications cannot be read: ${describeClusterError(error)}`;
-    return { rules: [], remarks: error.reason === "KindMissing" ? [] : [note] };
+    return { rules: [], notes: error.reason === "KindMissing" ? [] : [note] };
   }
 }

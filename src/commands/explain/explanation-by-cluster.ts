@@ -26,13 +26,13 @@ const statusOrder: readonly ClusterVerdict["status"][] = ["failed", "offline", "
 export function explainByCluster(
   { rollout, hasRun, listClusters }: LiveVerdict,
   context: Omit<ExplainContext, "hasRun">,
-  appNameOf: (bundle: string) => string | undefined,
+  getAppName: (bundle: string) => string | undefined,
 ): ExplanationByCluster {
   const { failure, gitRepo, key, waitingFor } = rollout;
   const { now } = context;
   const describeReason = (reason: Reason) =>
-    formatReasonLine({ ...reason, bundle: appNameOf(reason.bundle) ?? reason.bundle }, gitRepo, now);
-  const cause = failure && formatCause(applyAppNamesToCause(parseCause(summarizeError(failure.message)), undefined, appNameOf));
+    formatReasonLine({ ...reason, bundle: getAppName(reason.bundle) ?? reason.bundle }, gitRepo, now);
+  const cause = failure && formatCause(applyAppNamesToCause(parseCause(summarizeError(failure.message)), undefined, getAppName));
   // The page already shows since when an app has been failing. Without that time, clusters with the same failure have the same
   // line.
   const describeForCluster = (reason: Reason) =>

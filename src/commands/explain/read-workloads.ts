@@ -24,28 +24,28 @@ export async function readVerdictWorkloads(
   verdicts: readonly LiveVerdict[],
   { cluster: { inventory }, live: { view }, now }: LiveSnapshot,
   { settings, connections, signal }: CommandContext,
-): Promise<{ readonly verdicts: readonly LiveVerdict[]; readonly remarks: readonly string[] }> {
+): Promise<{ readonly verdicts: readonly LiveVerdict[]; readonly notes: readonly string[] }> {
   const workloads = connectWorkloads(settings, { management: await connections.kubernetes(), clock: systemClock });
-  if (workloads === undefined) return { verdicts, remarks: [] };
+  if (workloads === undefined) return { verdicts, notes: [] };
   const reads = new WorkloadReads(workloads.access);
   const applyWorkloadsAt = (ms: number) =>
     verdicts.map((it, index) => ({
       ...it,
       rollout: applyWorkloadReads(it, { reads, view, inventory, targetKey: String(index), timer: new WakeTimer(ms) }),
     }));
-  const remarks = new Set(describeUnreadWorkspaces(view, workloads.access));
+  const notes = new Set(describeUnreadWorkspaces(view, workloads.access));
   // `run` gives Pods time to start, and pauses between two clusters. Here those times are skipped.
   let ms = now + slowStartMs;
   for (let round = 0; round < triedClustersMax; round += 1, ms += causePauseMs) {
     applyWorkloadsAt(ms);
-    const responses = reads.takeDue().map(async (read) => ({ read, answer: await workloads.reader.read(read, signal) }));
-    for (const { read, answer } of await Promise.all(responses)) {
-      reads.handleResult(read, answer, ms);
-      remarks.add(describeRead(read, answer));
+    const responses = reads.takeDue().map(async (read) => ({ read, result: await workloads.reader.read(read, signal) }));
+    for (const { read, result } of await Promise.all(responses)) {
+      reads.handleResult(read, result, ms);
+      notes.add(describeRead(read, result));
     }
   }
   await workloads.close();
-  return { verdicts: applyWorkloadsAt(ms), remarks: [...remarks].filter(Boolean) };
+  return { verdicts: applyWorkloadsAt(ms), notes: [...notes].filter(Boolean) };
 }
 
 function describeUnreadWorkspaces(

@@ -35,8 +35,8 @@ export function formatOriginLines(
   between: (field: TracedField) => string[] = () => [],
 ): readonly string[] {
   const rows = fields.flatMap((it) => (it.from === null ? [] : [[formatPath(it.field), ...between(it), formatOrigin(it.from)]]));
-  const widthOf = (column: number) => Math.max(...rows.map((row) => row[column]?.length ?? 0));
-  const lines = rows.map((row) => row.map((text, column) => text.padEnd(widthOf(column))).join("  "));
+  const getWidth = (column: number) => Math.max(...rows.map((row) => row[column]?.length ?? 0));
+  const lines = rows.map((row) => row.map((text, column) => text.padEnd(getWidth(column))).join("  "));
   return [...suspendedBy.map((it) => `muted by ${formatOrigin(it)}`), ...lines.map((it) => it.trimEnd())];
 }
 

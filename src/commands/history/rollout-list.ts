@@ -77,10 +77,10 @@ function listNewestFirst(histories: readonly RolloutHistory[], selection: Histor
 
 /** A GitRepo's rollout is listed only if no bundle has it, as with a commit that Fleet could not apply. */
 function removeDuplicates(listed: ReturnType<typeof listNewestFirst>): ReturnType<typeof listNewestFirst> {
-  const keyOf = ({ history, rollout }: (typeof listed)[number]) =>
+  const getKey = ({ history, rollout }: (typeof listed)[number]) =>
     `${getSourceKey(history)} ${history.target} ${rollout.commit} ${rollout.wasFound}`;
-  const bundleKeys = new Set(listed.filter((it) => it.history.parent !== undefined).map(keyOf));
-  return listed.filter((it) => it.history.parent !== undefined || !bundleKeys.has(keyOf(it)));
+  const bundleKeys = new Set(listed.filter((it) => it.history.parent !== undefined).map(getKey));
+  return listed.filter((it) => it.history.parent !== undefined || !bundleKeys.has(getKey(it)));
 }
 
 function toMetricsJson(history: RolloutHistory, { now }: TerminalView): object {

@@ -104,13 +104,13 @@ async function sent(trial: TestMessage): Promise<ShownRequest[]> {
       requests.push({ method, url, headers: maskRequestHeaders(headers), body });
     }),
   });
-  const ioOf = createDestinationIoFactory({
-    hostOf: onlyGitHub(async () => clients),
+  const createIo = createDestinationIoFactory({
+    getHost: onlyGitHub(async () => clients),
     http,
-    secret: async ({ key }) => secrets[key] ?? "",
+    readSecret: async ({ key }) => secrets[key] ?? "",
     slots: new SlotMemories(),
   });
-  const outcome = await applyTestStep(trial, ioOf(trial.rule.account), { instance, signal });
+  const outcome = await applyTestStep(trial, createIo(trial.rule.account), { instance, signal });
   expect(outcome).toMatchObject({ kind: "delivered" });
   const hooks = receiver.requests.map(({ method, path, headers, body }) => ({ method, url: face.url + path, headers, body }));
   receiver.requests.length = 0;

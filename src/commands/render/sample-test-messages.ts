@@ -56,9 +56,9 @@ export function buildSampleTestMessages(
       const message = isGroupingRule(rule) ? toGroupMessage(sample) : addSampleAppStatuses(rule, sample);
       return { rule, message, stream: getTestStreamKey(rule, message), skipReason: "" };
     });
-    return { trials: tests, problems };
+    return { tests, problems };
   });
-  const [tests, problems] = [resolved.flatMap((it) => it.trials), resolved.flatMap((it) => it.problems)];
+  const [tests, problems] = [resolved.flatMap((it) => it.tests), resolved.flatMap((it) => it.problems)];
   return {
     tests,
     notifications: namespaced,

@@ -11,22 +11,22 @@ const selectorFlags = [
   {
     what: "Notification",
     setting: "notificationName",
-    nameOf: (it: TestMessage) => listRuleNotifications(it.rule).at(-1)?.name ?? "",
+    getName: (it: TestMessage) => listRuleNotifications(it.rule).at(-1)?.name ?? "",
   },
-  { what: "destination", setting: "destination", nameOf: (it: TestMessage) => it.rule.destination },
-  { what: "app", setting: "sampleApp", nameOf: getAppName },
-  { what: "stage", setting: "sampleStage", nameOf: (it: TestMessage) => buildFilterData(it.message).stage },
+  { what: "destination", setting: "destination", getName: (it: TestMessage) => it.rule.destination },
+  { what: "app", setting: "sampleApp", getName: getAppName },
+  { what: "stage", setting: "sampleStage", getName: (it: TestMessage) => buildFilterData(it.message).stage },
 ] as const;
 
 /** The test messages that the flags select, or the error if a flag matches nothing. */
 export function selectTestMessages(all: readonly TestMessage[], settings: Settings): readonly TestMessage[] | string {
   let tests = all;
-  for (const { what, setting, nameOf } of selectorFlags) {
+  for (const { what, setting, getName } of selectorFlags) {
     const name = settings[setting];
     if (name === "") continue;
-    const names = distinct(tests.map(nameOf));
+    const names = distinct(tests.map(getName));
     if (!names.includes(name)) return describeUnknown({ what, name, names });
-    tests = tests.filter((it) => nameOf(it) === name);
+    tests = tests.filter((it) => getName(it) === name);
   }
   // One command must not post a message for each of a hundred apps.
   const apps = distinct(tests.map(getAppName));

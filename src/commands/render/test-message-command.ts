@@ -140,6 +140,6 @@ async function buildTestMessages(
   if (gitRepo === null || !(isLiveEvent(event) || isAppEvent(event)))
     return buildSampleTestMessages(notifications, event, settings);
   // Imported late, because a sample needs no Kubernetes client.
-  const { buildLiveTestMessages: liveTrials } = await import("./live-test-messages.ts");
-  return await liveTrials(notifications, { ...(await resolveGitRepoNamespace(gitRepo, call)), event }, call);
+  const { buildLiveTestMessages } = await import("./live-test-messages.ts");
+  return await buildLiveTestMessages(notifications, { ...(await resolveGitRepoNamespace(gitRepo, call)), event }, call);
 }

@@ -246,7 +246,7 @@ export class LeaderTerm {
       now: () => clock.now(),
     });
     const slots = new SlotMemories();
-    const createIo = createDestinationIoFactory({ hostOf: getHost, http, secret: readSecret, slots });
+    const createIo = createDestinationIoFactory({ getHost, http, readSecret, slots });
     this.#ownIo = createIo(null);
     const otherWriters = new OtherWriterDetector();
     const histories = addOutcomeMetrics(this.#histories, metrics);

@@ -45,9 +45,9 @@ export async function sendTestMessage(
   let secretFailure: SendOutcome | undefined;
   // Secrets are read from the cluster only if the destination needs them.
   const io = createDestinationIoFactory({
-    hostOf: await connections.hosts(signal),
+    getHost: await connections.hosts(signal),
     http: await connections.http(),
-    secret: (reference) =>
+    readSecret: (reference) =>
       connections.secret(reference, signal).catch((error: unknown) => {
         secretFailure ??= toSecretFailure(reference, error);
         throw error;

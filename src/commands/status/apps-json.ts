@@ -16,22 +16,22 @@ export interface StatusApps {
 
 export function toAppsJson({ shown, gitRepoApps }: StatusApps, { showsMissing }: { readonly showsMissing: boolean }): object {
   const parts = shown.flatMap((app) => {
-    const missing = showsMissing ? listStageGaps(app) : undefined;
-    return app.stages.map((stage) => ({ app, stage, lacking: missing?.filter((it) => it.to === stage) }));
+    const appGaps = showsMissing ? listStageGaps(app) : undefined;
+    return app.stages.map((stage) => ({ app, stage, gaps: appGaps?.filter((it) => it.to === stage) }));
   });
   const byGitRepo = Map.groupBy(parts, (it) => it.stage.history.parent);
   const appNames = new Map(parts.map((it) => [it.stage.history, it.app.name]));
-  const toStageWithBundles = (whole: HistoryStage) => {
-    const bundles = byGitRepo.get(whole.history)?.map(({ app, stage, lacking: missing }) => ({
+  const toStageWithBundles = (gitRepoStage: HistoryStage) => {
+    const bundles = byGitRepo.get(gitRepoStage.history)?.map(({ app, stage, gaps }) => ({
       app: app.name,
       ...toStageJson(stage),
-      ...(missing && { lacking: missing.map(toMissingJson) }),
+      ...(gaps && { lacking: gaps.map(toGapJson) }),
     }));
-    const { bundleCount } = whole.history;
-    const app = appNames.get(whole.history);
+    const { bundleCount } = gitRepoStage.history;
+    const app = appNames.get(gitRepoStage.history);
     return {
       ...(app !== undefined && { app }),
-      ...toStageJson(whole),
+      ...toStageJson(gitRepoStage),
       ...(bundleCount !== undefined && { bundleCount, bundles: bundles ?? null }),
     };
   };
@@ -45,7 +45,7 @@ export function toAppsJson({ shown, gitRepoApps }: StatusApps, { showsMissing }:
       name: app.name,
       state: getWorstState(app.stages.map((it) => (["unready", "behind", "silent"].includes(it.state) ? "deployed" : it.state))),
       stages: app.stages.map(toStageWithBundles),
-      ...(showsMissing && { lacking: listStageGaps(app).map(toMissingJson) }),
+      ...(showsMissing && { lacking: listStageGaps(app).map(toGapJson) }),
     })),
   };
 }
@@ -54,7 +54,7 @@ export function toChangeJson({ repository, number, commit, title, url }: History
   return { repository, pullRequest: number ?? null, commit, title, url };
 }
 
-function toMissingJson({ from, to, changes, versions, isComplete }: StageGap): object {
+function toGapJson({ from, to, changes, versions, isComplete }: StageGap): object {
   const differing = versions?.map(({ version, instead }) => ({ ...version, instead })) ?? null;
   return { from: from.name, to: to.name, changes: changes.map(toChangeJson), versions: differing, isComplete };
 }

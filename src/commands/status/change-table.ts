@@ -73,14 +73,20 @@ function locateChange(change: HistoryChange, { shown, gitRepoApps }: StatusApps)
 const lowPriorityStates: readonly PresenceState[] = ["deploying", "notYet", "unknown", "superseded", "ran", "runs", "unchanged"];
 
 /** One entry for each GitRepo and target. If the change is in several of its bundles, it has the state of the worst. */
-function toStagesJson(locations: readonly AppLocation[], wholes: readonly HistoryApp[], view: TerminalView): readonly object[] {
-  const names = new Map(wholes.flatMap((app) => app.stages.map((it) => [it.history, { app: app.name, name: it.name }] as const)));
-  return [...Map.groupBy(locations, ({ stage: { history } }) => history.parent ?? history)].map(([whole, group]) => {
+function toStagesJson(
+  locations: readonly AppLocation[],
+  gitRepoApps: readonly HistoryApp[],
+  view: TerminalView,
+): readonly object[] {
+  const names = new Map(
+    gitRepoApps.flatMap((app) => app.stages.map((it) => [it.history, { app: app.name, name: it.name }] as const)),
+  );
+  return [...Map.groupBy(locations, ({ stage: { history } }) => history.parent ?? history)].map(([gitRepoHistory, group]) => {
     const worst = group.reduce((one, other) =>
       lowPriorityStates.indexOf(other.state) < lowPriorityStates.indexOf(one.state) ? other : one,
     );
     const bundles = worst.stage.history.parent && { bundles: group.map((it) => toLocationJson(it, view)) };
-    return { ...toLocationJson(worst, view), ...names.get(whole), ...bundles };
+    return { ...toLocationJson(worst, view), ...names.get(gitRepoHistory), ...bundles };
   });
 }
 

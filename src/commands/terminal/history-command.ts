@@ -82,7 +82,7 @@ async function runHistoryCommand(
       subcommand === "status" ? listCheckins(client, namespace, signal) : new Map<string, number>(),
       checkHistoryWriters(all, { client, now: view.now, signal }),
     ]);
-    const { silent: stoppedWriters, doubt } = writers;
+    const { silent: stoppedWriters, doubt: warning } = writers;
     const read = { counts, stoppedWriters, offlineClusters: filterMissedCheckins(checkins, writers, view.now) };
     const found = lookUpHistories(all, { ...requested, cluster: settings.queryCluster, mayBeCluster });
     if (all.length === 0) printNote(describeMissingHistory(namespace));
@@ -93,7 +93,7 @@ async function runHistoryCommand(
     else if (settings.historyOutput === "json")
       stdout.write(toPrintableJson({ ...toNotRunningJson(stoppedWriters), ...output.json() }));
     else if (all.length > 0) stdout.write(stoppedWriters.map((it) => formatWriterWarning(it, view)).join("") + output.text());
-    if (doubt !== "") stderr.write(formatLine(`signalman ${subcommand}: ${doubt}`, view.width));
+    if (warning !== "") stderr.write(formatLine(`signalman ${subcommand}: ${warning}`, view.width));
     return typeof output === "string" ? 1 : 0;
   } catch (error) {
     printNote(describeHistoryError(error, namespace));

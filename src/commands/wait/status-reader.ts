@@ -62,11 +62,11 @@ export class StatusReader {
       const hosted = await this.#open(signal);
       const own = await this.#find(hosted, this.#statusRef.commit);
       if (own !== null) return own;
-      const shared = await this.#findInNewer(hosted, now);
+      const inherited = await this.#findInNewer(hosted, now);
       // Checks again: with `scope: apps`, the commit's own status is written just before a newer commit's outcome, which is about
       // other apps.
-      const isOutcome = shared.kind === "shown" && shared.state !== "pending";
-      return (isOutcome ? await this.#find(hosted, this.#statusRef.commit) : null) ?? shared;
+      const isOutcome = inherited.kind === "shown" && inherited.state !== "pending";
+      return (isOutcome ? await this.#find(hosted, this.#statusRef.commit) : null) ?? inherited;
     } catch (error) {
       const failure = this.#waitHost.host.classifyError(error, now);
       const isNotFound = failure.kind === "refused" && (failure.status === 404 || failure.only === "unknownCommit");
@@ -103,11 +103,11 @@ export class StatusReader {
       // The newer commit may have fixed this one.
       if (isGatePassedText(found.description))
         return { kind: "shown", state: "error", description: `Only the newer ${shortenSha(commit)} passed this gate` };
-      const shared = { ...found, description: `${shortenSha(commit)}, which contains this commit: ${found.description}` };
+      const inherited = { ...found, description: `${shortenSha(commit)}, which contains this commit: ${found.description}` };
       if (found.state === "success") {
         const running = findDeployedSuccessor(found, commits) ?? successor;
-        if (running.content !== "undone") return checkChangeSurvived(running, hasFailed) ?? shared;
-      } else newest = shared;
+        if (running.content !== "undone") return checkChangeSurvived(running, hasFailed) ?? inherited;
+      } else newest = inherited;
       hasFailed ||= found.state === "failure";
     }
     return newest;

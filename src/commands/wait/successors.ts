@@ -44,13 +44,13 @@ export class SuccessorReader {
     const isMerged = firstSuccessor.parents[0] !== sha;
     const base = isMerged ? firstSuccessor.parents[0] : this.#rebase?.base;
     const range = base === undefined ? [{ sha, parents: [], message: "" }, ...newer] : await git.range(base, head);
-    const landingsWith = (change: readonly string[]) => this.#listLandings(git, { range, head, change });
+    const listLandings = (change: readonly string[]) => this.#listLandings(git, { range, head, change });
     // A revert of the whole merge or rebase need not restore the lines that the commit itself removed, so those larger changes
     // are traced too.
     const enclosingChanges: (readonly Landing[])[] = [];
-    if (isMerged) enclosingChanges.push(await landingsWith([firstSuccessor.sha]));
-    if (this.#rebase !== null) enclosingChanges.push(await landingsWith(this.#rebase.commits));
-    return { kind: "found", commits: traceChangeInSuccessors(firstParents, await landingsWith([sha]), enclosingChanges) };
+    if (isMerged) enclosingChanges.push(await listLandings([firstSuccessor.sha]));
+    if (this.#rebase !== null) enclosingChanges.push(await listLandings(this.#rebase.commits));
+    return { kind: "found", commits: traceChangeInSuccessors(firstParents, await listLandings([sha]), enclosingChanges) };
   }
 
   /** null unless the commit is the last of several that a pull request made. */

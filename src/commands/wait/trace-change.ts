@@ -58,8 +58,8 @@ function traceLandings(landings: readonly Landing[], locate: FileLocator): Trace
   let ledger = emptyLedger;
   for (const landing of landings) {
     const { commit } = landing;
-    const move = { to: { commit, ms: 0, ready: 0, total: 0 }, gained: [landing], lost: [], isExact: true };
-    const next = advanceLedger(ledger, move, { locate, numberPrefix: "#" });
+    const transition = { to: { commit, ms: 0, ready: 0, total: 0 }, gained: [landing], lost: [], isExact: true };
+    const next = advanceLedger(ledger, transition, { locate, numberPrefix: "#" });
     ledger = { ...next, entries: next.entries.filter((it) => it.number !== 0) };
     for (const { content, changedBy = shortenSha(commit) } of ledger.entries) traces.set(commit, { commit, content, changedBy });
   }

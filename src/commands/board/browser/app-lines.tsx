@@ -18,8 +18,8 @@ export function AppLines({ view: { apps, caveats, blocks } }: { view: BoardView 
   const filterTables = (predicate: (app: ListedApp) => boolean) =>
     tables.map((it) => ({ ...it, apps: it.apps.filter(predicate) })).filter((it) => it.apps.length > 0);
   const isUnhealthy = (app: ListedApp) => app.stages.some((it) => needsAttention(it.state));
-  const rankOf = (table: StageTable<ListedApp>) => apps.findIndex((it) => it === table.apps[0]);
-  const unhealthyTables = filterTables(isUnhealthy).sort((one, other) => rankOf(one) - rankOf(other));
+  const getRank = (table: StageTable<ListedApp>) => apps.findIndex((it) => it === table.apps[0]);
+  const unhealthyTables = filterTables(isUnhealthy).sort((one, other) => getRank(one) - getRank(other));
   const isHealthy = (app: ListedApp) => !isUnhealthy(app) && !app.isFolded;
   // A single table already has its recent changes at the top. With several, those of the second table would be below all apps of
   // the first.
@@ -137,9 +137,9 @@ function ChangeCell({ stages, unhealthyStage }: { stages: readonly StageView[]; 
 
 type StageGroup = readonly [StageView, ...StageView[]];
 
-function groupStages(stages: readonly StageView[], keyOf: (stage: StageView) => string): StageGroup[] {
+function groupStages(stages: readonly StageView[], getKey: (stage: StageView) => string): StageGroup[] {
   const groups = new Map<string, StageGroup>();
-  for (const [key, stage] of stages.map((it) => [keyOf(it), it] as const)) {
+  for (const [key, stage] of stages.map((it) => [getKey(it), it] as const)) {
     const group = groups.get(key);
     groups.set(key, group === undefined ? [stage] : [...group, stage]);
   }

@@ -10,7 +10,7 @@ import { SummaryCards } from "./summary.tsx";
 import { isShownInSummary } from "../shown-in-summary.ts";
 
 export function AppPage({ view, address }: { view: AppView; address: BoardAddress }) {
-  const { name, namespace, repos, lead, stages } = view;
+  const { name, namespace, repos, lead: summary, stages } = view;
   const periodLinks = (
     <nav class="periods" aria-label="Period">
       {[...Object.keys(boardPeriods), ""].map((period) => (
@@ -38,9 +38,9 @@ export function AppPage({ view, address }: { view: AppView; address: BoardAddres
           </p>
         </div>
       </div>
-      <SummaryCards lead={lead} />
+      <SummaryCards summary={summary} />
       <div class="card app">
-        <StageCards stages={stages} lead={lead} />
+        <StageCards stages={stages} summary={summary} />
       </div>
       <Section id="timeline" title="Timeline" aside={periodLinks}>
         <Timeline view={view} />
@@ -102,9 +102,9 @@ function formatRate(perDay: number): string {
   return perDay >= 1 ? `${Number(perDay.toFixed(1))} per day` : `${Number((perDay * 7).toFixed(1))} per week`;
 }
 
-function RolloutTable({ view: { stages, lead } }: { view: AppView }) {
+function RolloutTable({ view: { stages, lead: summary } }: { view: AppView }) {
   const isInPageSummary = ({ failure }: ListedRollout, cause: string) =>
-    failure?.untilMs === undefined && isShownInSummary(cause, lead);
+    failure?.untilMs === undefined && isShownInSummary(cause, summary);
   const rows = groupRollouts(stages);
   const knownSinceMs = Math.max(...stages.map((it) => it.knownSinceMs));
   const recordedSince = (

@@ -40,9 +40,9 @@ export function PageHeadline({ view, address, isCurrent }: FrontPageProps) {
 }
 
 function summarizeApps({ counts, caveats = [], blocks = [] }: BoardView, noun: string): readonly [BadgeState, string] {
-  const countOf = (predicate: (state: BadgeState) => boolean) =>
+  const countApps = (predicate: (state: BadgeState) => boolean) =>
     counts.reduce((sum, it) => sum + (predicate(it.state) ? it.count : 0), 0);
-  const total = countOf((it) => it !== "removed");
+  const total = countApps((it) => it !== "removed");
   const formatCount = (count: number, singular: string, plural: string) =>
     `${count < total ? `${count} of ` : total > 2 ? "All " : ""}${countNoun(total, noun)} ${count === 1 ? singular : plural}`;
   const [worst] = counts;
@@ -50,13 +50,13 @@ function summarizeApps({ counts, caveats = [], blocks = [] }: BoardView, noun: s
   const { state, count } = worst;
   if (blocks.length > 0) {
     // Apps that are behind are only waiting for the block to end, so they are not counted.
-    const unhealthyCount = countOf((it) => needsAttention(it) && it !== "behind");
+    const unhealthyCount = countApps((it) => needsAttention(it) && it !== "behind");
     const others =
       unhealthyCount === 0 ? "" : ` and ${countNoun(unhealthyCount, noun)} ${unhealthyCount === 1 ? "needs" : "need"} attention`;
     return ["failed", `${countNoun(blocks.length, "GitRepo")} ${blocks.length === 1 ? "is" : "are"} blocked${others}`];
   }
   if (state === "removed") return [state, `${countNoun(count, noun)} removed`];
-  if (needsAttention(state)) return [state, `${formatCount(countOf(needsAttention), "needs", "need")} attention`];
+  if (needsAttention(state)) return [state, `${formatCount(countApps(needsAttention), "needs", "need")} attention`];
   const text = `${formatCount(count, "is", "are")} ${state}`;
   return state === "deployed" && caveats.length > 0
     ? ["unready", `${text}, with ${countNoun(caveats.length, "warning")}`]

@@ -16,7 +16,7 @@ function Page() {
   const address = useAddress();
   const polled = usePolling<ViewResponse>(`view.json${toQueryString(address)}`);
   const { data, url } = polled;
-  const { problem, currentAtMs, silent, doubt, isUnseen, isCurrent } = checkFreshness(polled);
+  const { problem, currentAtMs, stoppedWriters, writerWarning, areAllWritersStopped, isCurrent } = checkFreshness(polled);
   const main = useRef<HTMLElement>(null);
   // The previous view stays until the next one is loaded, so the title and the focus follow the response and not the address.
   const loadedQuery = new URLSearchParams(url.split("?")[1]);
@@ -61,15 +61,15 @@ function Page() {
           {problem}
         </div>
       )}
-      {silent.length > 0 && (
+      {stoppedWriters.length > 0 && (
         <div class="problem" role="alert">
-          {silent.map((it) => (
+          {stoppedWriters.map((it) => (
             <p key={it.lease}>{formatStoppedWriter(it, Date.now(), formatLocalTime)}</p>
           ))}
         </div>
       )}
-      <main ref={main} tabIndex={-1} class={problem === "" ? (isUnseen ? "unseen" : "") : "stale"}>
-        {doubt !== "" && <p class="soft">Note: {doubt}</p>}
+      <main ref={main} tabIndex={-1} class={problem === "" ? (areAllWritersStopped ? "unseen" : "") : "stale"}>
+        {writerWarning !== "" && <p class="soft">Note: {writerWarning}</p>}
         {data?.view && (
           <CurrentView view={data.view} address={address} loadedAddress={parseBoardAddress(loadedQuery)} isCurrent={isCurrent} />
         )}
@@ -85,10 +85,10 @@ function Page() {
 function checkFreshness({ data, receivedMs, failure }: PollState<ViewResponse>) {
   const problem = failure || (data?.problem ?? "");
   const currentAtMs = data?.lastHeardMs ?? receivedMs;
-  const { silent = [], doubt = "" } = (problem === "" && data?.writers) || {};
-  const isUnseen = silent.some((it) => it.gitRepos === "");
-  const isCurrent = problem === "" && silent.length === 0;
-  return { problem, currentAtMs, silent, doubt, isUnseen, isCurrent };
+  const { silent: stoppedWriters = [], doubt: writerWarning = "" } = (problem === "" && data?.writers) || {};
+  const areAllWritersStopped = stoppedWriters.some((it) => it.gitRepos === "");
+  const isCurrent = problem === "" && stoppedWriters.length === 0;
+  return { problem, currentAtMs, stoppedWriters, writerWarning, areAllWritersStopped, isCurrent };
 }
 
 function CurrentView({

@@ -15,15 +15,15 @@ import { isShownInSummary } from "../shown-in-summary.ts";
 import { explainUnconfirmed } from "../../../core/pull-requests/unconfirmed.ts";
 
 export function RolloutPage({ view }: { view: RolloutView }) {
-  const { stage, rollout, lead, appNames } = view;
+  const { stage, rollout, lead: summary, appNames } = view;
   const { commit, versions } = rollout ?? stage.current;
   const { problem = "" } = stage;
   return (
     <>
       <Heading view={view} />
-      <SummaryCards lead={lead} />
+      <SummaryCards summary={summary} />
       <Notes view={view} />
-      {view.isCurrent && problem !== "" && !isShownInSummary(problem, lead) && <p class="trouble">{problem}</p>}
+      {view.isCurrent && problem !== "" && !isShownInSummary(problem, summary) && <p class="trouble">{problem}</p>}
       {rollout && <Times rollout={rollout} ranUntilMs={view.ranUntilMs} />}
       {rollout && (
         <div class="halves">
@@ -46,10 +46,10 @@ export function RolloutPage({ view }: { view: RolloutView }) {
 }
 
 function Heading({ view }: { view: RolloutView }) {
-  const { appName, stage, rollout, lead, older, newer } = view;
+  const { appName, stage, rollout, lead: summary, older, newer } = view;
   const { commit, title: commitTitle, lastChange } = rollout ?? stage.current;
   const title = cleanUpTitle(lastChange ?? { title: commitTitle }) || commitTitle;
-  const hasChangedAppsInSummary = lead.groups.some((group) => group.apps.some((it) => !it.isUnchanged));
+  const hasChangedAppsInSummary = summary.groups.some((group) => group.apps.some((it) => !it.isUnchanged));
   const author = lastChange?.author ?? rollout?.author;
   return (
     <div class="heading">
@@ -77,7 +77,7 @@ function Heading({ view }: { view: RolloutView }) {
   );
 }
 
-function Notes({ view: { rollout, stage, lead, commit, newer, older } }: { view: RolloutView }) {
+function Notes({ view: { rollout, stage, lead: summary, commit, newer, older } }: { view: RolloutView }) {
   const { state, cause, sinceMs } = stage.current;
   const rolledBackFrom = rollout?.rolledBackFrom;
   const notes = [
@@ -109,7 +109,7 @@ function Notes({ view: { rollout, stage, lead, commit, newer, older } }: { view:
     ),
     rollout?.wasFound === true &&
       "This commit was already deployed when the history started. The times show when Signalman first observed it.",
-    newer === undefined && rollout?.failure === undefined && lead.groups.every((it) => it.cause === "") && cause,
+    newer === undefined && rollout?.failure === undefined && summary.groups.every((it) => it.cause === "") && cause,
     newer === undefined && state === "unknown" && (
       <>
         No Notification records this history anymore. There is no data after <Time ms={sinceMs} />.

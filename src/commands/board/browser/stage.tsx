@@ -8,18 +8,18 @@ import { countNoun, formatFullVersion, ExternalLink, Sha, Since, Time, VersionLi
 import { isShownInSummary } from "../shown-in-summary.ts";
 
 /** The stages of an app side by side, in promotion order. */
-export function StageCards({ stages, lead }: { stages: readonly StageView[]; lead: PageSummary }) {
+export function StageCards({ stages, summary }: { stages: readonly StageView[]; summary: PageSummary }) {
   return (
     <ol class="stages">
       {stages.map((it) => (
-        <StageCard key={it.name} stage={it} lead={lead} />
+        <StageCard key={it.name} stage={it} summary={summary} />
       ))}
     </ol>
   );
 }
 
 /** The stage's cause is shown in the page's summary. */
-function StageCard({ stage, lead }: { stage: StageView; lead: PageSummary }) {
+function StageCard({ stage, summary }: { stage: StageView; summary: PageSummary }) {
   const { name, state, problem, unseenSinceMs, current, pending, gate, lacks, remark } = stage;
   const { commit } = current;
   const hasEnded = state === "removed" || state === "unknown";
@@ -32,7 +32,7 @@ function StageCard({ stage, lead }: { stage: StageView; lead: PageSummary }) {
         <AgeAndReadiness stage={stage} />
       </p>
       <LastChangeLink stage={stage} />
-      {problem && !isShownInSummary(problem, lead) && <p class="cause trouble">{problem}</p>}
+      {problem && !isShownInSummary(problem, summary) && <p class="cause trouble">{problem}</p>}
       {remark && <p class="soft">{remark}</p>}
       {pending?.caveat && <p class="soft">{pending.caveat}</p>}
       {gate !== undefined && state !== "unknown" && <Gate gate={gate} commit={commit} />}

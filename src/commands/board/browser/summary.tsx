@@ -6,7 +6,7 @@ import { formatValuesNote } from "../../../core/fleet/values-note.ts";
 import { formatNameList } from "../../../core/message/sentences/names.ts";
 
 /** The top of a page that a status or an alert links to: the affected apps, and the causes. */
-export function SummaryCards({ lead: { groups, moreCount } }: { lead: PageSummary }) {
+export function SummaryCards({ summary: { groups, moreCount } }: { summary: PageSummary }) {
   if (groups.length === 0) return null;
   return (
     <div class="list" id="lead">
