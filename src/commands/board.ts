@@ -4,7 +4,7 @@ import { describeClusterError } from "./cluster-problem.ts";
 import { type CommandContext, defineCommand } from "./command.ts";
 
 /**
- * `boardCommand`: serves a read-only page that shows what runs where, and the rollout history, until it is stopped. If the
+ * `board`: serves a read-only page that shows what runs where, and the rollout history, until it is stopped. If the
  * cluster denies access or is unreachable, the page shows that and the board retries. Exit codes: 0 stopped; 1 no kubeconfig, or
  * cannot listen on the port; 2 wrong usage.
  */

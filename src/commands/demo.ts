@@ -12,7 +12,7 @@ import { type CommandContext, defineCommand, getErrorMessage } from "./command.t
 const stepTimeoutMs = 60_000;
 
 /**
- * `demoCommand`: runs Signalman as a child process against a cluster, Fleet and GitHub that this process simulates. Shows the
+ * `demo`: runs Signalman as a child process against a cluster, Fleet and GitHub that this process simulates. Shows the
  * story in the terminal and on a web page, then keeps running until SIGINT so that the user can experiment. With `--once` it
  * serves no page, prints every request that GitHub, Slack and the receiver got, and exits. Exit codes: 0 if the story finished
  * and all guarantees held, or the user took over; otherwise 1.

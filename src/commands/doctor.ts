@@ -14,7 +14,7 @@ import { toPrintableJson } from "./terminal/table.ts";
 import { toJsonTime, getOutputWidth } from "./terminal/view.ts";
 
 /**
- * `doctorCommand`: shows what Signalman will do in this fleet, and what keeps a message from arriving. It only reads. Exit codes:
+ * `doctor`: shows what Signalman will do in this fleet, and what keeps a message from arriving. It only reads. Exit codes:
  * - 0: nothing was found that stops a message
  * - 1: a message cannot be delivered, or the cluster cannot be used
  * - 2: wrong usage
@@ -27,7 +27,9 @@ async function diagnose({ settings, connections, signal, env, stdout, printNote 
   const hasFleet = await probeList(client, resources.gitRepos, signal).then(
     () => true,
     (error: unknown) => {
-      if (hasStatus(error, 403) || hasStatus(error, 404)) return hasStatus(error, 403);
+      if (hasStatus(error, 404)) return false;
+      // Later checks report the missing permission.
+      if (hasStatus(error, 403)) return true;
       throw error;
     },
   );

@@ -100,11 +100,6 @@ function listChangedRollouts(
   { rollouts }: Pick<RolloutHistory, "rollouts">,
   before?: Pick<RolloutHistory, "rollouts">,
 ): readonly PastRollout[] {
-  return rollouts.slice(
-    0,
-    Math.max(
-      0,
-      rollouts.findLastIndex((it) => before?.rollouts.includes(it) !== true),
-    ) + 1,
-  );
+  const oldestChanged = rollouts.findLastIndex((it) => before?.rollouts.includes(it) !== true);
+  return rollouts.slice(0, Math.max(0, oldestChanged) + 1);
 }

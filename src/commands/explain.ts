@@ -37,14 +37,14 @@ export function explainCommand(invocation: Invocation): Promise<number> {
   });
 }
 
-/** The variables without which `explainCommand` would read another cluster, or evaluate differently. */
+/** The variables without which `explain` would read another cluster, or evaluate differently. */
 const { kubeconfig, agentCheckinIntervalMs, repositoryPolicy } = settingsTable;
 const essentialVariables = new Set<string>(
   [kubeconfig, agentCheckinIntervalMs, repositoryPolicy, ...Object.values(workloadSettings)].map((it) => it.variable),
 );
 
 /**
- * A shell may have an APP_ID or a proxy that is meant for another program. If such a variable is invalid, `explainCommand`
+ * A shell may have an APP_ID or a proxy that is meant for another program. If such a variable is invalid, `explain`
  * continues without the git host, and `whyNoHost` gives the reason.
  */
 function filterUsableVariables({ args, env }: Invocation): { env: Invocation["env"]; whyNoHost: string } {
@@ -71,7 +71,7 @@ async function runExplain(call: CommandContext, whyNoHost: string): Promise<numb
   return isOk ? 0 : 1;
 }
 
-/** No role in one namespace can allow `explainCommand`, because BundleDeployments are in the namespaces of their clusters. */
+/** No role in one namespace can allow `explain`, because BundleDeployments are in the namespaces of their clusters. */
 const forbiddenRemedy =
   'explain requires cluster-wide read access. Use an administrator\'s kubeconfig, or run "signalman status", which only requires the role signalman-viewer.';
 

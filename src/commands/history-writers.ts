@@ -19,9 +19,11 @@ export interface StoppedWriter {
   readonly gitRepos: string;
 }
 
+/** The board sends this to the browser as it is. */
 export interface WriterStatus {
+  /** The shards that have stopped. */
   readonly silent: readonly StoppedWriter[];
-  /** Why it is unknown whether they are running, with the remedy; "" if it is known. */
+  /** A warning that a Lease cannot be read, with the remedy; "" if all were read. */
   readonly doubt: string;
   /** Their `--agent-checkin-interval`; absent if it is not known. */
   readonly checkinIntervalMs?: number | undefined;
@@ -62,7 +64,7 @@ export async function checkHistoryWriters(
   return { silent: stopped, doubt: warning, checkinIntervalMs };
 }
 
-/** The value of `Present.offlineClusters`. `checkins` has the last check-in of each cluster. */
+/** The value of `LiveStatus.offlineClusters`. `checkins` has the last check-in of each cluster. */
 export function filterMissedCheckins(
   checkins: ReadonlyMap<string, number>,
   { checkinIntervalMs = limits.checkinIntervalDefaultMs }: Pick<WriterStatus, "checkinIntervalMs">,

@@ -22,19 +22,31 @@ export interface LiveSnapshot {
 
 /**
  * Evaluates one rule as `run` does, with the rule's targets and settings. `run` does not store when the settle time or a recent
- * problem began, so the outcome in the rule's stream is used instead:
- * - If it is still open, a ready rollout is evaluated again with the settle time.
- * - If it is a failure, a deploying rollout is evaluated again with the clock set forward.
+ * problem began, so the outcome in the rule's stream is used to correct the result.
  */
 export function evaluateLiveRule(rule: Rule, snapshot: LiveSnapshot): RolloutEvaluation {
   const evaluation = evaluateRule(rule, snapshot, { appliesSettleTime: false });
-  const { rollout } = evaluation;
-  const outcome = getStoredOutcome(rule, rollout, snapshot.cluster);
-  if (rollout.phase === "ready" && outcome === "open" && snapshot.now < getLastChangeMs(rule, snapshot) + rule.timing.settleMs)
-    return evaluateRule(rule, snapshot, { appliesSettleTime: true });
-  if (rollout.phase !== "deploying" || (outcome !== "failed" && outcome !== "degraded")) return evaluation;
-  const aged = evaluateRule(rule, { ...snapshot, now: snapshot.now + limits.storedSinceMs }, { appliesSettleTime: false });
-  return aged.rollout.phase === "failed" ? aged : evaluation;
+  const { phase } = evaluation.rollout;
+  const outcome = getStoredOutcome(rule, evaluation.rollout, snapshot.cluster);
+  if (phase === "ready" && outcome === "open") return evaluateIfSettling(rule, snapshot) ?? evaluation;
+  const hasStoredFailure = outcome === "failed" || outcome === "degraded";
+  if (phase === "deploying" && hasStoredFailure) return evaluateIfFailing(rule, snapshot) ?? evaluation;
+  return evaluation;
+}
+
+/** Everything is ready, but `run` has stored no success, so it may be waiting for the settle time. null if that has passed. */
+function evaluateIfSettling(rule: Rule, snapshot: LiveSnapshot): RolloutEvaluation | null {
+  const isSettling = snapshot.now < getLastChangeMs(rule, snapshot) + rule.timing.settleMs;
+  return isSettling ? evaluateRule(rule, snapshot, { appliesSettleTime: true }) : null;
+}
+
+/**
+ * `run` has stored a failure, but a problem looks new here until `run` stores its start, which it does after `storedSinceMs`. So
+ * the clock is set forward by that time. null if the rollout has not failed even then.
+ */
+function evaluateIfFailing(rule: Rule, snapshot: LiveSnapshot): RolloutEvaluation | null {
+  const later = evaluateRule(rule, { ...snapshot, now: snapshot.now + limits.storedSinceMs }, { appliesSettleTime: false });
+  return later.rollout.phase === "failed" ? later : null;
 }
 
 /** What `run` last stored about the rollout's commit for this rule; null if nothing. */
@@ -88,7 +100,8 @@ function getLastChangeMs(rule: Rule, snapshot: LiveSnapshot): number {
 
 function createTargetMatcher(rule: Rule, snapshot: LiveSnapshot): TargetPartition["matchTarget"] {
   const { configured = rule.targets } = rule.targets;
-  const [matcher, { inventory }] = [new TargetMatcher(), snapshot.cluster];
+  const { inventory } = snapshot.cluster;
+  const matcher = new TargetMatcher();
   const matchTarget: TargetPartition["matchTarget"] = (deployment) =>
     matcher.matchDeployment(configured, { deployment, inventory }, snapshot.now);
   const resolver = configured === rule.targets ? undefined : getLiveStageResolver(rule, snapshot);

@@ -65,6 +65,10 @@ async function writeRecording(
   let lines = 0;
   // All initial objects get time 0, however long the listing takes, so that replay has them all before it decides.
   let isSynced = false;
+  const writeChange = (change: { type: string; kind: string; object: unknown }) => {
+    write({ ms: isSynced ? systemClock.now() - startedMs : 0, ...change });
+    lines += 1;
+  };
   const reflectors = startReflectors(kinds, ({ kind, resource, secretValueUsers, after }) => {
     const seenUids = new Set<string>();
     const { labelSelector, ...address } = getListScope(kind, { namespace: settings.shownNamespace });
@@ -78,13 +82,14 @@ async function writeRecording(
       project: (object) => stripObject({ ...(object as object), kind }, secretValueUsers),
       onChange(change) {
         const isKnown = seenUids.has(change.uid);
-        if (change.kind === "put") seenUids.add(change.uid);
-        else seenUids.delete(change.uid);
-        if (change.kind !== "put") secretValueUsers.delete(change.uid);
-        const type = change.kind === "put" ? (isKnown ? "MODIFIED" : "ADDED") : "DELETED";
-        const object = change.kind === "put" ? change.record : { kind, metadata: { uid: change.uid } };
-        write({ ms: isSynced ? systemClock.now() - startedMs : 0, type, kind, object });
-        lines += 1;
+        if (change.kind === "put") {
+          seenUids.add(change.uid);
+          writeChange({ type: isKnown ? "MODIFIED" : "ADDED", kind, object: change.record });
+        } else {
+          seenUids.delete(change.uid);
+          secretValueUsers.delete(change.uid);
+          writeChange({ type: "DELETED", kind, object: { kind, metadata: { uid: change.uid } } });
+        }
       },
       onProblem: ({ path, message }) => printNote(`${path}: ${message}`),
       onRecovered: () => {},

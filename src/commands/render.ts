@@ -1,10 +1,10 @@
 import { toOneLine } from "../core/text/one-line.ts";
 import { traceRule } from "../core/notification/resolving/trace-rule.ts";
-import { isMergedRule, toOriginsJson, formatOrigins } from "./explain/rule-origins.ts";
+import { formatRuleTitle, isMergedRule, toOriginsJson, formatOrigins } from "./explain/rule-origins.ts";
 import type { ShownRequest } from "./dry-run-io.ts";
 import { getFailureCode, renderTestMessage } from "./render/render-test-message.ts";
 import { formatRequestBlock } from "./render/format-request.ts";
-import { formatTestTitle, type TestMessage } from "./render/test-message.ts";
+import type { TestMessage } from "./render/test-message.ts";
 import { type TestCommandContext, defineTestMessageCommand } from "./render/test-message-command.ts";
 
 /**
@@ -18,9 +18,9 @@ export const renderCommand = defineTestMessageCommand("render", async (call) => 
   for (const test of tests) {
     const { requests, skipReason, failure } = await renderTestMessage(test, call);
     for (const request of requests) stdout.write(formatOutput(request, test, call));
-    if (skipReason !== "") printNote(`${formatTestTitle(test)} sends nothing: ${toOneLine(skipReason)}`);
+    if (skipReason !== "") printNote(`${formatRuleTitle(test.rule)} sends nothing: ${toOneLine(skipReason)}`);
     if (failure === null) continue;
-    printNote(`${formatTestTitle(test)}: ${toOneLine(failure.reason)} [${getFailureCode(failure)}]`);
+    printNote(`${formatRuleTitle(test.rule)}: ${toOneLine(failure.reason)} [${getFailureCode(failure)}]`);
     exitCode = 1;
   }
   return exitCode;

@@ -10,7 +10,7 @@ import { startSignalman } from "./run/start-signalman.ts";
 import { defineCommand, getErrorMessage } from "./command.ts";
 
 /**
- * `runCommand`: the watcher and the GitHub App in one process, until SIGTERM. Exit codes: 0; 1 cannot start; 2 invalid settings.
+ * `run`: the watcher and the GitHub App in one process, until SIGTERM. Exit codes: 0; 1 cannot start; 2 invalid settings.
  */
 export const runCommand = defineCommand("run", async (call) => {
   const log = createLog({ level: call.settings.logLevel });

@@ -5,7 +5,8 @@ import type { Settings } from "../settings/settings.ts";
 import { isLiveEvent } from "./render/live-events.ts";
 import { getFailureCode } from "./render/render-test-message.ts";
 import { formatRequestBlock } from "./render/format-request.ts";
-import { type TestMessage, isFilteredOut, explainSkip, formatTestTitle } from "./render/test-message.ts";
+import { formatRuleTitle } from "./explain/rule-origins.ts";
+import { type TestMessage, isFilteredOut, explainSkip } from "./render/test-message.ts";
 import { defineTestMessageCommand } from "./render/test-message-command.ts";
 import { testInstanceName } from "../settings/test-instance.ts";
 import { isolateTestMessage } from "./send/isolate.ts";
@@ -56,7 +57,7 @@ function describeAllFiltered({ event, gitRepo }: Settings): string {
   return `nothing was sent, because "when" filters out every message. The receiver was not tested. ${remedy}`;
 }
 
-/** The error if a sample would go to GitHub, otherwise "". Nothing is sent then: a partial send would need manual cleanup. */
+/** The error if a sample would go to a git host, otherwise "". Nothing is sent then: a partial send would need manual cleanup. */
 function checkSampleOnHost(tests: readonly TestMessage[], { gitRepo, event }: Settings): string {
   if (gitRepo !== null) return "";
   const sending = tests.filter((it) => explainSkip(it) === "");
@@ -69,7 +70,8 @@ function checkSampleOnHost(tests: readonly TestMessage[], { gitRepo, event }: Se
     'preview all requests with "signalman render"',
   ];
   const names = onHost.map((it) => JSON.stringify(it)).join(", ");
-  return `nothing was sent: the sample commit does not exist on ${getHostTitle(sending.find((it) => isOnHost(it.rule.config))?.rule.account ?? null)}, so ${names} cannot report on it. You can ${remedies.join(", or ")}.`;
+  const hostTitle = getHostTitle(sending.find((it) => isOnHost(it.rule.config))?.rule.account ?? null);
+  return `nothing was sent: the sample commit does not exist on ${hostTitle}, so ${names} cannot report on it. You can ${remedies.join(", or ")}.`;
 }
 
 function listDestinations(tests: readonly TestMessage[]): readonly string[] {
@@ -101,7 +103,8 @@ function formatText(sent: SendTestResult, test: TestMessage): string {
   const blocks = sent.requests.map(({ request, status }, index) => {
     // The outcome is that of the last request. It is "unknown" if that one may have arrived.
     const isUnsent = index === sent.requests.length - 1 && getResult(sent) === "refused";
-    const result = status === null ? (isUnsent ? "not sent" : "no response") : `response: ${status}`;
+    const withoutStatus = isUnsent ? "not sent" : "no response";
+    const result = status === null ? withoutStatus : `response: ${status}`;
     return `${formatRequestBlock(request, test)}# ${result}\n\n`;
   });
   return blocks.join("");
@@ -124,7 +127,7 @@ function formatResultLine(sent: SendTestResult, test: TestMessage): string {
   const { outcome } = sent;
   const reason = toOneLine(getReason(sent));
   const code = outcome.kind === "delivered" ? "" : ` [${getFailureCode(outcome)}]`;
-  return `${formatTestTitle(test)} ${resultLabels[getResult(sent)]}${reason === "" ? "" : `: ${reason}`}${code}`;
+  return `${formatRuleTitle(test.rule)} ${resultLabels[getResult(sent)]}${reason === "" ? "" : `: ${reason}`}${code}`;
 }
 
 function formatWarning({ severity, code, message, commands }: DoctorFinding): string {

@@ -19,7 +19,7 @@ import { hasStatus } from "../kubernetes/kubernetes-error.ts";
 const setupTimeoutMs = 900_000;
 
 /**
- * `setupCommand`: registers the GitHub App through GitHub's manifest flow and stores its keys in the Secret that deploy/ reads.
+ * `setup`: registers the GitHub App through GitHub's manifest flow and stores its keys in the Secret that deploy/ reads.
  * No secret is printed, logged or written to a file. Exit codes: 0 success; 1 failure; 2 wrong usage.
  */
 export const setupCommand = defineCommand("setup", register, (error) => toOneLine(describeError(error)));

@@ -74,9 +74,10 @@ function selectStageForCommit(
   const histories = stages.map((it) => it.history);
   const legacyHistories = listRetiredAllClusterHistories(histories, retired);
   const all = [...stages.toReversed(), ...buildGitRepoApps(legacyHistories).flatMap((it) => it.stages)];
-  const withCommit = all.flatMap((stage) =>
-    [findRolloutByAddress(stage.history, address)].flatMap((it) => (it === null ? [] : { ...it, stage })),
-  );
+  const withCommit = all.flatMap((stage) => {
+    const found = findRolloutByAddress(stage.history, address);
+    return found === null ? [] : { ...found, stage };
+  });
   const changed = withCommit.filter((it) => it.rollout !== null && it.rollout.wasFound !== true);
   const best =
     changed.find((it) => it.rollout?.failure !== undefined) ?? changed.find((it) => it.rollout?.deployedMs === undefined);

@@ -31,6 +31,7 @@ export function getStageColumns({ name: app, stages }: AppWithStages): readonly 
     const word = target === "" && !isCluster ? findStageWord(stageWords) : undefined;
     return word === undefined ? name : stageWords.slice(word.before.length).join("-");
   });
+  // Keys by rank let `prod` and `production` share a column. If two stages of this app would share one, the titles are the keys.
   const choices = [
     titles.map((title) => ({ key: /\d/.test(title) ? title : `${findStageWord([title])?.rank ?? title} `, title })),
     titles.map((title) => ({ key: title, title })),
@@ -48,7 +49,8 @@ export function groupIntoTables<App extends AppWithStages>(apps: readonly App[])
   const byColumns = new Map<string, StageTable<App>>();
   for (const app of apps) {
     const columns = getStageColumns(app);
-    byColumns.set(JSON.stringify(columns), { columns, apps: [...(byColumns.get(JSON.stringify(columns))?.apps ?? []), app] });
+    const key = JSON.stringify(columns);
+    byColumns.set(key, { columns, apps: [...(byColumns.get(key)?.apps ?? []), app] });
   }
   const longestFirst = (one: StageTable<App>, other: StageTable<App>) =>
     other.apps.length - one.apps.length || other.columns.length - one.columns.length;
@@ -56,7 +58,8 @@ export function groupIntoTables<App extends AppWithStages>(apps: readonly App[])
   for (const next of [...byColumns.values()].filter((it) => it.columns.length <= columnsMax).sort(longestFirst)) {
     const joined = tables.map((it) => ({ columns: mergeColumns(it.columns, next.columns), apps: [...it.apps, ...next.apps] }));
     const fitting = joined.find((it) => it.columns.length > 0);
-    tables[fitting ? joined.indexOf(fitting) : tables.length] = fitting ?? next;
+    if (fitting === undefined) tables.push(next);
+    else tables[joined.indexOf(fitting)] = fitting;
   }
   const kept = tables.sort(longestFirst).slice(0, tablesMax);
   const leftover = { columns: [], apps: apps.filter((app) => !kept.some((it) => it.apps.includes(app))) };
@@ -66,24 +69,35 @@ export function groupIntoTables<App extends AppWithStages>(apps: readonly App[])
 }
 
 /**
- * Merges two lists of columns, keeping the order of each. Empty if they share no column, disagree on the order, overlap, or are
- * too many.
+ * Merges two lists of columns, keeping the order of each: [dev, prod] and [staging, prod] give [dev, staging, prod]. Empty if
+ * they share no column, disagree on the order, overlap, or are too many.
  */
 function mergeColumns(one: readonly StageColumn[], other: readonly StageColumn[]): readonly StageColumn[] {
   if (hasClusterOverlap(one, other) || hasClusterOverlap(other, one)) return [];
-  const [left, right, all] = [[...one], [...other], [] as StageColumn[]];
-  const getOrder = ({ title }: StageColumn) => getStageNameRank(title);
+  const left = [...one];
+  const right = [...other];
+  const merged: StageColumn[] = [];
   while (left[0] !== undefined && right[0] !== undefined) {
-    const [ours, theirs] = [left[0], right[0]];
-    const [isOursLater, isTheirsLater] = [right.some((it) => it.key === ours.key), left.some((it) => it.key === theirs.key)];
-    if (ours.key === theirs.key) {
-      all.push(ours.title.split(" / ").includes(theirs.title) ? ours : { ...ours, title: `${ours.title} / ${theirs.title}` });
-      for (const side of [left, right]) side.shift();
-    } else if (isOursLater && isTheirsLater) return [];
-    else all.push(...(isOursLater || (!isTheirsLater && getOrder(theirs) < getOrder(ours)) ? right : left).splice(0, 1));
+    const nextLeft = left[0];
+    const nextRight = right[0];
+    if (nextLeft.key === nextRight.key) {
+      const hasTitle = nextLeft.title.split(" / ").includes(nextRight.title);
+      merged.push(hasTitle ? nextLeft : { ...nextLeft, title: `${nextLeft.title} / ${nextRight.title}` });
+      left.shift();
+      right.shift();
+      continue;
+    }
+    // A column that also comes later in the other list must wait until that list reaches it.
+    const mustLeftWait = right.some((it) => it.key === nextLeft.key);
+    const mustRightWait = left.some((it) => it.key === nextRight.key);
+    if (mustLeftWait && mustRightWait) return [];
+    const isRightEarlier = getStageNameRank(nextRight.title) < getStageNameRank(nextLeft.title);
+    const source = mustLeftWait || (!mustRightWait && isRightEarlier) ? right : left;
+    merged.push(...source.splice(0, 1));
   }
-  all.push(...left, ...right);
-  return all.length <= columnsMax && all.length < one.length + other.length ? all : [];
+  merged.push(...left, ...right);
+  const sharesColumn = merged.length < one.length + other.length;
+  return sharesColumn && merged.length <= columnsMax ? merged : [];
 }
 
 /** True if an app of `one` would get an empty cell under a cluster that runs it. */

@@ -35,8 +35,8 @@ export function findAppsByAddress(address: BoardAddress, apps: readonly HistoryA
       ),
   );
   // A GitRepo of one bundle is in the list twice.
-  const firstWith = new Map(found.toReversed().flatMap((it) => it.stages.map(({ history }) => [history, it] as const)));
-  return found.filter((it) => it.stages.some(({ history }) => firstWith.get(history) === it));
+  const firstByHistory = new Map(found.toReversed().flatMap((it) => it.stages.map(({ history }) => [history, it] as const)));
+  return found.filter((it) => it.stages.some(({ history }) => firstByHistory.get(history) === it));
 }
 
 function normalizeName(name: string): string {

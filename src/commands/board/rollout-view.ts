@@ -31,9 +31,13 @@ export function buildRolloutView(
   }
   const { commit, rollout } = found;
   const index = rollout === null ? -1 : rollouts.indexOf(rollout);
-  const [newer, older] = [rollouts[index - 1], rollouts[index + 1]];
-  const ends = rollouts.slice(0, index + 1).flatMap((it) => [it.removedMs, it === rollout ? undefined : it.deployedMs]);
-  const knownEnds = ends.filter((it) => it !== undefined);
+  // The rollouts are newest first. A rollout runs until the app is removed or a newer rollout is deployed.
+  const newer = rollouts[index - 1];
+  const older = rollouts[index + 1];
+  const endTimes = rollouts
+    .slice(0, index + 1)
+    .flatMap((it) => [it.removedMs, it === rollout ? undefined : it.deployedMs])
+    .filter((it) => it !== undefined);
   return {
     kind: "rollout",
     appName: name,
@@ -43,7 +47,7 @@ export function buildRolloutView(
     commit,
     rollout,
     outcome: rollout === null ? stage.state : getShownOutcome(rollout, rollouts),
-    ranUntilMs: rollout?.deployedMs === undefined || knownEnds.length === 0 ? undefined : Math.min(...knownEnds),
+    ranUntilMs: rollout?.deployedMs === undefined || endTimes.length === 0 ? undefined : Math.min(...endTimes),
     isCurrent: isCurrentRollout(history, rollout),
     older: older && getRolloutAddress(history, older),
     newer: newer && getRolloutAddress(history, newer),

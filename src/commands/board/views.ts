@@ -95,7 +95,7 @@ export interface StageView
   readonly remark?: string | undefined;
   /** The number of clusters that a success did not wait for. Absent if there are none. */
   readonly leftOutCount?: number | undefined;
-  /** Absent if no cluster is known to have missed its check-ins. */
+  /** The number of clusters that have missed their check-ins. Absent if none is known. */
   readonly silentCount?: number | undefined;
   /** NAMESPACE/GITREPO. */
   readonly app: string;
@@ -153,7 +153,7 @@ export interface AppView {
   readonly repos: readonly string[];
   /** Where the timeline begins. It ends now. */
   readonly fromMs: number;
-  /** The current problems. */
+  /** The summary at the top of the page: the current problems. */
   readonly lead: PageSummary;
   readonly stages: readonly AppStage[];
 }
@@ -188,7 +188,7 @@ export interface RolloutView {
   readonly kind: "rollout";
   readonly appName: string;
   readonly stage: StageView;
-  /** The apps that the rollout changed, and then the other apps that have a problem. */
+  /** The summary at the top of the page: the apps that the rollout changed, and then the other apps that have a problem. */
   readonly lead: PageSummary;
   /** The names of the apps that the page may mention, by their Bundles. */
   readonly appNames: Readonly<Record<string, string>>;

@@ -88,7 +88,8 @@ export function checkSource(source: SourceFile): CheckedSource {
     }));
     // A lost value is the cause of the errors on its line. If that line has no error, the remaining value happens to be valid, so
     // this is only a suggestion.
-    const [lostLines, errorLines] = [new Set(lostValueFindings.map((it) => it.line)), new Set(errors.map((it) => it.line))];
+    const lostLines = new Set(lostValueFindings.map((it) => it.line));
+    const errorLines = new Set(errors.map((it) => it.line));
     findings.push(
       ...errors.filter((it) => !lostLines.has(it.line)),
       ...lostValueFindings.filter((it) => errorLines.has(it.line)),

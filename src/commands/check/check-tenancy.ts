@@ -15,7 +15,8 @@ import { compileMatcherWithoutLabels, type SelectedGitRepo } from "../../core/no
 export function checkTenancy(checked: readonly CheckedNotification[]): { findings: CheckFinding[]; suggestions: CheckFinding[] } {
   const valid = checked.map(getValidNotification).filter((it) => it !== null);
   const named = new Set(valid.flatMap(listNamedNamespaces));
-  const [findings, suggestions]: [CheckFinding[], CheckFinding[]] = [[], []];
+  const findings: CheckFinding[] = [];
+  const suggestions: CheckFinding[] = [];
   const warnings = Map.groupBy(findGrantWarnings(valid), (it) => it.notification);
   const clusterWide = valid.filter(isClusterWide);
   for (const one of checked) {

@@ -43,9 +43,11 @@ export function checkTogether(checked: readonly CheckedNotification[]): readonly
     const notificationProblems = problems.filter((it) => it.notification === notification.identity).map(({ problem }) => problem);
     // The Notification that has the targets need not be in any file.
     const isTargetProblem = ({ path }: Problem) => path.at(-1) === "targetsFrom" || path.at(-1) === "match";
-    const own = notificationProblems.filter((it) => notification.spec.targetsFrom === undefined || !isTargetProblem(it));
-    // Such an override needs no destinations of its own, and the chart's ClusterNotification is in no file.
-    const found = overridesOnlySettings(notification) ? own.filter((it) => it.path.join(".") !== "spec.destinations") : own;
+    // An override of only settings needs no destinations of its own, and the chart's ClusterNotification is in no file.
+    const isDestinationsProblem = ({ path }: Problem) => path.join(".") === "spec.destinations";
+    const found = notificationProblems
+      .filter((it) => !(notification.spec.targetsFrom !== undefined && isTargetProblem(it)))
+      .filter((it) => !(overridesOnlySettings(notification) && isDestinationsProblem(it)));
     return [...found, ...findContextConflicts(notification), ...tryTemplates(notification, above)].map((it) => one.locate(it));
   });
 }

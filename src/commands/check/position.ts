@@ -96,9 +96,10 @@ function locateInString(node: Node, { at, located }: { at: FilePosition; located
   const source = located.text.slice(node.range[0], node.range[1]);
   if (node.type === "BLOCK_LITERAL") {
     const body = source.slice(source.indexOf("\n") + 1);
-    const explicit = /^\|[+-]?([1-9])/.exec(source)?.[1];
-    const indent = explicit === undefined ? (/^(?:[ \t]*\n)*( *)/.exec(body)?.[1]?.length ?? 0) : null;
-    return indent === null ? start : { line: start.line + at.line, column: indent + at.column };
+    // A header such as `|2` gives the indentation relative to the parent node, which is not known here.
+    if (/^\|[+-]?[1-9]/.test(source)) return start;
+    const indent = /^(?:[ \t]*\n)*( *)/.exec(body)?.[1]?.length ?? 0;
+    return { line: start.line + at.line, column: indent + at.column };
   }
   const isPlain = !source.includes("\n") && at.line === 1;
   const quote = /^["']/.exec(source)?.[0] ?? "";

@@ -68,8 +68,8 @@ function findPasteArtifact(text: string): YamlError | null {
 function keepRootCauses(errors: readonly YAMLError[]): readonly YamlError[] {
   const tabs = errors.filter((it) => it.code === "TAB_AS_INDENT");
   const exhausted = errors.filter((it) => it.code === "RESOURCE_EXHAUSTION").slice(0, 1);
-  const cause = tabs.length > 0 ? tabs : exhausted.length > 0 ? exhausted : errors;
-  return cause.map(({ code, pos, message }) => ({ offset: pos[0], message: describeParseError(code, message) }));
+  const causes = [tabs, exhausted].find((it) => it.length > 0) ?? errors;
+  return causes.map(({ code, pos, message }) => ({ offset: pos[0], message: describeParseError(code, message) }));
 }
 
 function describeParseError(code: string, message: string): string {

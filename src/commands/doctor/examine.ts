@@ -21,14 +21,15 @@ import { type ClusterVersions, readClusterVersions } from "./versions.ts";
 import { type WorkspaceSummary, checkProductionByDefault, summarizeWorkspaces } from "./workspaces.ts";
 import { capitalize } from "../../core/text/letter-case.ts";
 
-/** Everything that `doctor` shows. It contains no secrets, and no text of Fleet's errors. */
+/** Everything that `doctor` shows. It contains no secrets, and no text of Fleet's errors. The field names are public JSON. */
 export interface DoctorReport extends Pick<ClusterVersions, "kubernetes" | "fleet"> {
   readonly signalman: Pick<RunningStatus, "state" | "namespace"> & { readonly isFromGit: boolean };
   /** Errors come first, and among them a cause before its effects. */
   readonly findings: readonly DoctorFinding[];
   readonly workspaces: readonly WorkspaceSummary[];
-  /** null if the user may not read the objects that show them. */
+  /** The apps that have a problem; null if the user may not read the objects that show them. */
   readonly troubles: readonly DoctorAppProblem[] | null;
+  /** The clusters that have missed their check-ins. */
   readonly silentClusters: ReturnType<typeof listOfflineClusters>;
   readonly gitHosts: readonly DetectedGitHost[];
   /** null once Signalman is installed. Missing values are then findings. */
@@ -157,16 +158,14 @@ const checksByKind: Readonly<Record<ReadKind, string>> = {
 function reportUnreadKinds({ forbiddenKinds, isNamespaceOnly }: FleetObjects, ownNamespace: string): readonly DoctorFinding[] {
   const kinds = (Object.keys(checksByKind) as ReadKind[]).filter((it) => forbiddenKinds.has(it));
   const what = [...new Set(kinds.map((it) => checksByKind[it]))].join(", ");
-  const remedy = `list their objects. To check a namespace other than ${ownNamespace}, specify it with -n`;
-  return [
-    ...(kinds.length === 0
-      ? []
-      : [
-          createNotCheckedFinding(
-            capitalize(what),
-            `list the kinds ${kinds.join(", ")}. If you have access to one namespace, specify it with -n`,
-          ),
-        ]),
-    ...(isNamespaceOnly && ownNamespace !== "" ? [createNotCheckedFinding("Other namespaces", remedy)] : []),
-  ];
+  const findings: DoctorFinding[] = [];
+  if (kinds.length > 0) {
+    const permission = `list the kinds ${kinds.join(", ")}. If you have access to one namespace, specify it with -n`;
+    findings.push(createNotCheckedFinding(capitalize(what), permission));
+  }
+  if (isNamespaceOnly && ownNamespace !== "") {
+    const permission = `list their objects. To check a namespace other than ${ownNamespace}, specify it with -n`;
+    findings.push(createNotCheckedFinding("Other namespaces", permission));
+  }
+  return findings;
 }

@@ -29,7 +29,7 @@ export interface DoctorFinding {
   readonly message: string;
   /** Lines for a POSIX shell, in the order in which they are run. */
   readonly commands: readonly ShellCommand[];
-  /** The Notifications whose conditions would report the same problem, by `keyOf`. */
+  /** The Notifications whose conditions would report the same problem, by `getNotificationKey`. */
   readonly explains?: readonly string[];
 }
 

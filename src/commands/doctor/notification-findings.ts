@@ -3,9 +3,11 @@ import { resolveGitRepoRules } from "../../core/active-rules/notifications.ts";
 import { type RawObject, toArray, toName, toNumber, toObject } from "../../core/fleet/raw-value.ts";
 import { formatNotificationName } from "../../core/notification/resolving/context-conflicts.ts";
 import type { NotificationIdentity } from "../../core/notification/rule.ts";
+import type { Problem } from "../../core/notification/rule.ts";
 import { formatProblem } from "../../core/notification/schema/problem.ts";
 import { describeFallback } from "../../core/notification/resolving/spec-in-effect.ts";
 import { createUnmatchedFinder } from "../../core/active-rules/preflight/unmatched.ts";
+import type { CoreState } from "../../core/state/core-state.ts";
 import { type KnownNotification, getNotificationKey } from "../../core/state/notification-set.ts";
 import { getHelmRelease } from "../../kubernetes/install/read-install.ts";
 import { redactSecrets } from "../../secrets/redact-secrets.ts";
@@ -26,10 +28,12 @@ interface CheckContext {
   readonly found: readonly DoctorFinding[];
 }
 
+/** What is wrong with a Notification, before its name and a remedy are added. */
 interface Diagnosis {
   readonly severity: DoctorFinding["severity"];
   readonly code: string;
   readonly message: string;
+  /** The kubectl command that the remedy suggests. */
   readonly verb: "edit" | "describe";
 }
 
@@ -48,22 +52,8 @@ export function checkNotifications({
   const { state, isShown } = survey;
   const byKey = new Map(objects.map((it) => [getNotificationKey(readIdentity(it)), it]));
   const explained = new Set(found.flatMap(({ code, explains = [] }) => explains.map((key) => `${code} ${key}`)));
-  // Called for its side effect: it records the conflicts between the rules.
-  for (const gitRepo of state.inventory.gitRepos()) resolveGitRepoRules(state, gitRepo);
-  const findProblems = createProblemFinder(state);
-  const findUnmatched = createUnmatchedFinder(state);
-  const diagnoseLocally = (known: KnownNotification): readonly Diagnosis[] => {
-    const { problems, warnings } = findProblems({
-      known,
-      unmatched: known.notification === null ? [] : findUnmatched(known.notification),
-    });
-    const said = (severity: Diagnosis["severity"], all: typeof problems, prefix = "") =>
-      all
-        .slice(0, 1)
-        .map(({ code }): Diagnosis => ({ severity, code, message: prefix + all.map(formatProblem).join("\n"), verb: "edit" }));
-    const fallback = known.problems.length > 0 ? `${describeFallback(known.lastValid?.generation)} ` : "";
-    return [...said("error", problems, fallback), ...said("warning", warnings)];
-  };
+  detectRuleConflicts(state);
+  const diagnoseLocally = createLocalDiagnoser(state);
   return [...state.notifications.known].flatMap(([key, known]): readonly DoctorFinding[] => {
     const { identity } = known;
     if (identity.kind === "Notification" && !isShown(identity.namespace)) return [];
@@ -77,21 +67,41 @@ export function checkNotifications({
           "read all the objects that it depends on",
         ),
       ];
-    const said = isCurrent ? readDiagnoses(status) : diagnoseLocally(known);
-    return (
-      said
-        // A message that keeps being retried is the same problem as a stuck one.
-        .filter((it) => !explained.has(`${it.code === "Retrying" ? "HeldBack" : it.code} ${key}`))
-        .map(({ verb, message, ...it }) => {
-          const remedy = buildRemedy(verb, object, remedies);
-          return {
-            ...it,
-            ...remedy,
-            message: `${formatNotificationName(identity)}: ${truncateLines(redactSecrets(message))}${remedy.message}`,
-          };
-        })
-    );
+    const diagnoses = isCurrent ? readDiagnoses(status) : diagnoseLocally(known);
+    // A message that keeps being retried is the same problem as a stuck one.
+    const isExplained = ({ code }: Diagnosis) => explained.has(`${code === "Retrying" ? "HeldBack" : code} ${key}`);
+    return diagnoses
+      .filter((it) => !isExplained(it))
+      .map(({ verb, message, ...it }) => {
+        const remedy = buildRemedy(verb, object, remedies);
+        const text = truncateLines(redactSecrets(message));
+        return { ...it, ...remedy, message: `${formatNotificationName(identity)}: ${text}${remedy.message}` };
+      });
   });
+}
+
+/** Resolving a GitRepo's rules records their conflicts in the state, where `createProblemFinder` reads them. */
+function detectRuleConflicts(state: CoreState): void {
+  for (const gitRepo of state.inventory.gitRepos()) resolveGitRepoRules(state, gitRepo);
+}
+
+/** Returns a function that runs the core's checks on a Notification. It gives at most one error and one warning. */
+function createLocalDiagnoser(state: CoreState): (known: KnownNotification) => readonly Diagnosis[] {
+  const findProblems = createProblemFinder(state);
+  const findUnmatched = createUnmatchedFinder(state);
+  return (known) => {
+    const unmatched = known.notification === null ? [] : findUnmatched(known.notification);
+    const { problems, warnings } = findProblems({ known, unmatched });
+    const fallback = known.problems.length > 0 ? `${describeFallback(known.lastValid?.generation)} ` : "";
+    return [...mergeProblems("error", problems, fallback), ...mergeProblems("warning", warnings)];
+  };
+}
+
+/** One diagnosis with the code of the first problem and a line for each; none if there are no problems. */
+function mergeProblems(severity: Diagnosis["severity"], problems: readonly Problem[], prefix = ""): readonly Diagnosis[] {
+  const [first] = problems;
+  if (first === undefined) return [];
+  return [{ severity, code: first.code, message: prefix + problems.map(formatProblem).join("\n"), verb: "edit" }];
 }
 
 /** Helm and Fleet would undo an edit of their object, or fail on it at the next upgrade. */

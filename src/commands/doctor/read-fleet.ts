@@ -49,9 +49,11 @@ export async function readFleetObjects(
 ): Promise<FleetObjects> {
   const read = { records: [] as FleetRecord[], notifications: [] as RawObject[], deliveries: [] as DeliveryDocument[] };
   const forbiddenKinds = new Set<ReadKind>();
-  let [count, isNamespaceOnly] = [0, false];
+  let count = 0;
+  let isNamespaceOnly = false;
   const list = async (kind: ReadKind, resource: KubernetesResource, onObject: (object: RawObject) => unknown) => {
     if (!hasOwnKinds && resource.group === resources.notifications.group) return;
+    // The filter passes on each object and keeps none, so that no list is held in memory.
     const filter = (object: RawObject) => {
       onObject(object);
       count += 1;
@@ -64,17 +66,16 @@ export async function readFleetObjects(
     else isNamespaceOnly = true;
   };
   const secretValueTracker = new SecretValueTracker();
-  const [first, ...others] = listFleetKinds().map(
-    ({ kind, resource }) =>
-      () =>
-        list(kind, resource, (object) => {
-          const record = projectObject(object, { kind, secretValueTracker });
-          if (record !== null) read.records.push(record);
-        }),
-  );
-  await first?.();
+  const listFleetKind = ({ kind, resource }: ReturnType<typeof listFleetKinds>[number]) =>
+    list(kind, resource, (object) => {
+      const record = projectObject(object, { kind, secretValueTracker });
+      if (record !== null) read.records.push(record);
+    });
+  // The first kind is Cluster, whose records must come before the others.
+  const [first, ...others] = listFleetKinds();
+  if (first !== undefined) await listFleetKind(first);
   await Promise.all([
-    ...others.map((it) => it()),
+    ...others.map(listFleetKind),
     list("Notification", resources.notifications, (it) => read.notifications.push({ ...it, kind: "Notification" })),
     list("ClusterNotification", resources.clusterNotifications, (it) =>
       read.notifications.push({ ...it, kind: "ClusterNotification" }),

@@ -27,14 +27,10 @@ export function buildSecretRemedy(
     remedies.kubectl(...create, { "--dry-run=client": true, "--output": "yaml" }),
     remedies.kubectl("patch", "secret", name, { "--namespace": namespace, "--patch-file": "/dev/stdin" }),
   );
-  const storeInstruction = `Store the value in ${formatNameList(
-    keys.map((it) => toVariableName(name, it)),
-    0,
-  )}, and run:`;
-  const quotedKeys = formatNameList(
-    keys.map((it) => `"${it}"`),
-    0,
-  );
+  const variables = keys.map((it) => toVariableName(name, it));
+  const storeInstruction = `Store the value in ${formatNameList(variables, 0)}, and run:`;
+  const quoted = keys.map((it) => `"${it}"`);
+  const quotedKeys = formatNameList(quoted, 0);
   switch (kind) {
     case "absent":
       return { found: `${subject} does not exist`, remedy: storeInstruction, commands: [remedies.kubectl(...create), label] };

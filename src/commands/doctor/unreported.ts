@@ -85,10 +85,8 @@ function reportMissingShard(
 ): DoctorFinding {
   const missing = [...new Set(gitRepos.map((it) => it.shard))].sort();
   const shards = [...install.shards.map((it) => it.shard), ...missing].filter(isShardName).sort();
-  const problem = `${describeUnreported(gitRepos)}: Signalman has no Deployment for the shard ${formatNameList(
-    missing.map((it) => `"${it}"`),
-    0,
-  )}.`;
+  const quoted = missing.map((it) => `"${it}"`);
+  const problem = `${describeUnreported(gitRepos)}: Signalman has no Deployment for the shard ${formatNameList(quoted, 0)}.`;
   const error = (message: string): DoctorFinding => ({ severity: "error", code: "NoShard", message, commands: [] });
   if (install.release === "") return error(`${problem} Add one with SIGNALMAN_SHARD_ID.`);
   const limit = missing.every(isShardName) ? "" : ' The chart accepts only names of up to 40 lowercase letters, digits and "-".';

@@ -114,7 +114,8 @@ export function checkProductionByDefault(
   return [...Map.groupBy(sorted, (it) => it.namespace)].map(([namespace, group]): DoctorFinding => {
     const first = group.slice(0, labelledAtOnceMax);
     const label = ["label", "clusters.fleet.cattle.io", ...first.map((it) => it.name), { "--namespace": namespace }];
-    const which = group.length > first.length ? `the first ${first.length}` : group.length === 1 ? "it" : "them";
+    const pronoun = group.length === 1 ? "it" : "them";
+    const which = group.length > first.length ? `the first ${first.length}` : pronoun;
     const names = group.map((it) => it.displayName);
     const message =
       `No known stage is set for ${formatNounCount(group.length, "cluster")} in ${namespace}: ${formatNameList(names, 0)}. ` +

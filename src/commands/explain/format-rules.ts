@@ -56,9 +56,9 @@ function formatRule({ rule, traced }: ExplainedRule): string {
 }
 
 function formatValue(value: unknown): string {
+  if (typeof value === "string") return toOneLine(value);
   const isNames = Array.isArray(value) && value.every((it) => typeof it === "string");
-  const text = typeof value === "string" ? value : isNames ? value.join(", ") : JSON.stringify(value);
-  return toOneLine(text);
+  return toOneLine(isNames ? value.join(", ") : JSON.stringify(value));
 }
 
 function formatSection(title: string, lines: readonly string[]): readonly string[] {

@@ -55,10 +55,13 @@ function parseCalendarTime(text: string, { now, offsetAt }: Clock): number | nul
     const wallMs = Date.parse(`${wall}${fraction.replace(",", ".")}Z`);
     // Date.parse accepts February 30 as a day in March.
     if (Number.isNaN(wallMs) || !new Date(wallMs).toISOString().startsWith(wall)) return null;
+    // The offset depends on the instant (daylight saving time), so a first estimate of the instant is used to look it up.
     return wallMs - offsetMs(wallMs - offsetMs(wallMs));
   };
   const daysAgo = (days: number) => parseOnDate(new Date(now + offsetMs(now) - days * dayMs).toISOString().slice(0, 10));
-  if (day !== undefined) return day === "today" ? daysAgo(0) : day === "yesterday" ? daysAgo(1) : parseOnDate(day);
+  if (day === "today") return daysAgo(0);
+  if (day === "yesterday") return daysAgo(1);
+  if (day !== undefined) return parseOnDate(day);
   // A time without a date means its most recent occurrence.
   return (daysAgo(0) ?? now) > now ? daysAgo(1) : daysAgo(0);
 }

@@ -31,21 +31,24 @@ export function buildPointInTimeOutput(selection: HistorySelection, atMs: number
     (it) => it.history.parent,
   );
   // For times before its bundles had histories, only the GitRepo's history shows what ran.
-  const rowsOf = (it: (typeof snapshots)[number]) =>
-    [bundleSnapshots.get(it.history)].find((bundleRows) => bundleRows?.some(({ state }) => state !== "unknown")) ?? it;
+  const selectRows = (snapshot: (typeof snapshots)[number]) => {
+    const bundleRows = bundleSnapshots.get(snapshot.history) ?? [];
+    return bundleRows.some((it) => it.state !== "unknown") ? bundleRows : [snapshot];
+  };
   const getKeyCells = createKeyCellsGetter(selection, view);
   return {
     text: () => {
-      const rows = snapshots.flatMap(rowsOf).map(({ history, ...snapshot }) => {
+      const rows = snapshots.flatMap(selectRows).map(({ history, ...snapshot }) => {
         const { state, ran, underWay } = snapshot;
         const since =
           ran?.deployedMs === undefined
             ? ""
             : `${ran.wasFound === true ? "before " : ""}${formatZonedTime(ran.deployedMs, view)}`;
+        const noCommit = state === "removed" ? "none" : "unknown";
         const cells = {
           ...getKeyCells(history),
           VERSION: formatVersionCell(selection.getVersionOwner(history), ran, view),
-          COMMIT: ran === undefined ? (state === "removed" ? "none" : "unknown") : shortenSha(ran.commit),
+          COMMIT: ran === undefined ? noCommit : shortenSha(ran.commit),
           SINCE: since,
           STATE: state === "unknown" ? "" : `${state} ${shortenSha(underWay?.commit ?? "")}`,
           TITLE: ran === undefined ? "" : getRolloutChange(ran).title,

@@ -153,7 +153,8 @@ function listNotes(
 /** Explains where the list may have gaps. */
 function describeHistoryBounds(histories: readonly RolloutHistory[], view: TerminalView): string {
   const starts = histories.map((it) => it.knownSinceMs).sort((one, other) => one - other);
-  const [first, last] = [formatZonedTime(starts[0] ?? 0, view), formatZonedTime(starts.at(-1) ?? 0, view)];
+  const first = formatZonedTime(starts[0] ?? 0, view);
+  const last = formatZonedTime(starts.at(-1) ?? 0, view);
   const ends = histories.filter((it) => it.current.state === "unknown").map((it) => it.current.sinceMs);
   const startLine = formatLine(
     `The history starts at ${first}${first === last ? "" : ` (for some stages, as late as ${last})`}.`,

@@ -1,5 +1,6 @@
 import type { ShownRequest } from "../dry-run-io.ts";
-import { formatTestTitle, type TestMessage } from "./test-message.ts";
+import { formatRuleTitle } from "../explain/rule-origins.ts";
+import type { TestMessage } from "./test-message.ts";
 
 /** Formats a request as a block of an `.http` file. `comments` are whole lines. */
 export function formatRequestBlock(
@@ -8,5 +9,5 @@ export function formatRequestBlock(
   comments = "",
 ): string {
   const lines = Object.entries(headers).map(([name, value]) => `${name}: ${value}\n`);
-  return `### ${formatTestTitle(test)}${isFollowUp === true ? ", follow-up" : ""}\n${comments}${method} ${url}\n${lines.join("")}\n${body}${body === "" ? "" : "\n"}\n`;
+  return `### ${formatRuleTitle(test.rule)}${isFollowUp === true ? ", follow-up" : ""}\n${comments}${method} ${url}\n${lines.join("")}\n${body}${body === "" ? "" : "\n"}\n`;
 }

@@ -83,18 +83,23 @@ async function fetchContent(
         commitText: found.headText ?? null,
       }),
     },
-    omitReason:
-      found.kind === "pullRequests" ? "" : "reason" in found ? found.reason : "the commit was not found on the git host",
+    omitReason: getOmitReason(found),
   };
+}
+
+function getOmitReason(found: Awaited<ReturnType<RepositoryHost["pullRequests"]>>): string {
+  if (found.kind === "pullRequests") return "";
+  return "reason" in found ? found.reason : "the commit was not found on the git host";
 }
 
 /** The content of a message about the commit `head`, before the git host is queried. */
 function buildBaseContent(event: LiveEvent, head: string, stream: StreamState | null): MessageContent {
   const acknowledged = stream?.acknowledged ?? null;
+  const relation = acknowledged?.commit === head ? "same" : "unknownYet";
   return {
     event,
     epoch: acknowledged?.epoch ?? 0,
-    relation: acknowledged === null ? "first" : acknowledged.commit === head ? "same" : "unknownYet",
+    relation: acknowledged === null ? "first" : relation,
     previousCommit: acknowledged?.commit ?? "",
     rolledBackFrom: "",
     pullRequests: [],

@@ -12,7 +12,8 @@ export function chooseSampleName(rule: Rule, notifications: readonly Notificatio
   const isOwn = (it: Notification) => listRuleNotifications(rule).some((identity) => isSameValue(identity, it.identity));
   const selects = (it: Notification, name: string) => compileMatcherWithoutLabels(it)({ namespace: sample.namespace, name });
   const family = notifications.filter((it) => getFamilyName(it) === rule.notification.name && it.spec.gitRepos?.names);
-  const [own, others] = [family.filter(isOwn), family.filter((it) => !isOwn(it))];
+  const own = family.filter(isOwn);
+  const others = family.filter((it) => !isOwn(it));
   const patterns = own.flatMap((it) => it.spec.gitRepos?.names ?? []);
   const examples = [...patterns, "*"].map((it) => it.replaceAll(/\*+/g, "example").replaceAll("?", "x"));
   const selected = [sample.name, ...examples].filter((name) => own.every((it) => selects(it, name)));

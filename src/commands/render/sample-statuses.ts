@@ -19,7 +19,8 @@ const entryStatusByEvent: Partial<Record<EventType, EntryState["status"]>> = {
  */
 export function addSampleAppStatuses(rule: Rule, message: Message): Message {
   const { event, commit, rolledBackTo, rollout, apps, createdMs } = message;
-  const [entryStatus, [pullRequest]] = [entryStatusByEvent[event], message.pullRequests];
+  const entryStatus = entryStatusByEvent[event];
+  const [pullRequest] = message.pullRequests;
   if (!hasAppScope(rule) || entryStatus === undefined || pullRequest === undefined) return message;
   const { number } = pullRequest;
   const { ready, total } = rollout.clusters;

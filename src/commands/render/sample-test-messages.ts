@@ -58,7 +58,8 @@ export function buildSampleTestMessages(
     });
     return { tests, problems };
   });
-  const [tests, problems] = [resolved.flatMap((it) => it.tests), resolved.flatMap((it) => it.problems)];
+  const tests = resolved.flatMap((it) => it.tests);
+  const problems = resolved.flatMap((it) => it.problems);
   return {
     tests,
     notifications: namespaced,

@@ -11,7 +11,6 @@ import type { ConditionResult } from "../../core/notification/conditions/conditi
 import { buildFilterData } from "../../core/message/event-document.ts";
 import type { Message } from "../../core/message/message.ts";
 import type { WebhookThread } from "../../core/message/webhook/webhook-thread.ts";
-import { formatRuleTitle } from "../explain/rule-origins.ts";
 import type { Notification, NotificationProblem } from "../../core/notification/schema/notification.ts";
 import type { Rule } from "../../core/notification/rule.ts";
 import { evaluateRuleFilter } from "../../core/message/rule-filter.ts";
@@ -97,8 +96,4 @@ function describeFilterInput(message: Message): string {
   return Object.entries(fields)
     .map(([name, value]) => `${name} ${JSON.stringify(value)}`)
     .join(", ");
-}
-
-export function formatTestTitle({ rule }: Pick<TestMessage, "rule">): string {
-  return formatRuleTitle(rule);
 }

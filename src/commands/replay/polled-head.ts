@@ -54,9 +54,10 @@ const cache = new WeakMap<Recording, GitRepoStates>();
 /** The recorded states of all GitRepos, by repository. */
 function getGitRepoStates(recording: Recording): GitRepoStates {
   const read = () =>
-    recording.changes.flatMap(({ ms, object }) =>
-      [projectObject(object)].flatMap((it) => (it?.kind === "GitRepo" ? { ms, gitRepo: it } : [])),
-    );
+    recording.changes.flatMap(({ ms, object }) => {
+      const record = projectObject(object);
+      return record?.kind === "GitRepo" ? { ms, gitRepo: record } : [];
+    });
   const states = cache.get(recording) ?? Map.groupBy(read(), (it) => parseRepositoryKey(it.gitRepo.repo));
   cache.set(recording, states);
   return states;

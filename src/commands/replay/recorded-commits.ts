@@ -60,7 +60,8 @@ export class RecordedCommits {
   /** The commits of base..head; none if one of the two is not recorded. */
   range(base: string, head: string): readonly RecordedCommit[] {
     if (!this.#bySha.has(base)) return [];
-    const [fromBase, fromHead] = [this.findReachable(base).shas, this.findReachable(head).shas];
+    const fromBase = this.findReachable(base).shas;
+    const fromHead = this.findReachable(head).shas;
     return [...this.#bySha.values()].filter(({ sha }) => fromHead.has(sha) && !fromBase.has(sha));
   }
 

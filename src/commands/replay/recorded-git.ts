@@ -34,7 +34,8 @@ export class RecordedGit implements HostGit {
 
   async relation(base: string, head: string): Promise<Comparison> {
     if (!this.#commits.find(base) || !this.#commits.find(head)) throw new NotRecordedError("the commit is not in the recording");
-    const [fromBase, fromHead] = [this.#commits.findReachable(base), this.#commits.findReachable(head)];
+    const fromBase = this.#commits.findReachable(base);
+    const fromHead = this.#commits.findReachable(head);
     if (fromHead.shas.has(base)) return { relation: base === head ? "same" : "ahead", commits: [] };
     if (fromBase.shas.has(head)) return { relation: "behind", commits: [] };
     if (fromBase.isComplete && fromHead.isComplete) return { relation: "diverged", commits: [] };

@@ -8,7 +8,7 @@ import { compileMatcher } from "../../core/notification/resolving/match.ts";
 import type { Rule } from "../../core/notification/rule.ts";
 import { parseNotification } from "../../core/notification/schema/parse-notification.ts";
 import { projectObject } from "../../core/fleet/project.ts";
-import { formatTestTitle } from "../render/test-message.ts";
+import { formatRuleTitle } from "../explain/rule-origins.ts";
 import type { Recording } from "./recording.ts";
 
 /** The reasons why messages are not sent, each with its code, as `run` would report them in conditions and events. */
@@ -26,7 +26,7 @@ export function listUnsentReasons(effect: Extract<CoreEffect, { kind: "note" | "
 function describeUnsent({ rule, message }: { rule: Rule; message: Message }, why: string): string {
   const { event, gitRepo, cluster } = message;
   const { namespace, name } = gitRepo.name === "" && cluster !== undefined ? cluster : gitRepo;
-  return `${formatTestTitle({ rule })} does not send ${event} for ${namespace}/${name}: ${why}`;
+  return `${formatRuleTitle(rule)} does not send ${event} for ${namespace}/${name}: ${why}`;
 }
 
 /** One note for each Notification that selects no GitRepo in the recording. `notifications` are valid raw objects. */

@@ -32,7 +32,7 @@ function isolateAlertKey({ rule: { config }, message }: TestMessage): Message {
   return mayMakeKey ? { ...message, gitRepo: { ...gitRepo, name: gitRepo.name + suffix } } : message;
 }
 
-/** The instance is already in the name of a `place`, and of a default environment. */
+/** Prefixes a configured environment. A default environment, or a name built by `naming`, already includes the instance. */
 function isolateEnvironment(rule: Rule): Rule {
   const { config } = rule;
   if (!("environment" in config) || hostKinds[config.type].naming !== null || config.environment === "") return rule;

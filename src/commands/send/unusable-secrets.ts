@@ -52,6 +52,7 @@ async function readCheckContext({ connections, settings, env, signal }: CommandC
     return objects === forbidden ? [] : objects.flatMap((it) => projectObject(it, { kind }) ?? []);
   });
   const records = (await Promise.all(lists)).flat();
-  const [clusters, gitRepos] = [records.filter((it) => it.kind === "Cluster"), records.filter((it) => it.kind === "GitRepo")];
+  const clusters = records.filter((it) => it.kind === "Cluster");
+  const gitRepos = records.filter((it) => it.kind === "GitRepo");
   return { ...chosen, reader, clusters, gitRepos, remedies: new RemedyBuilder(settings, env) };
 }

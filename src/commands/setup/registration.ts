@@ -34,14 +34,16 @@ export interface RegistrationOptions {
  *
  * - The page is on 127.0.0.1, at a path that only the terminal shows, so other local users cannot start the flow.
  * - The redirect must carry the `state` from that page, so another site cannot inject its own App.
- * - Requests with another host name are refused (DNS rebinding).
+ * - Requests with another host name are rejected (DNS rebinding).
  * - Only one code is accepted.
  */
 export async function runRegistration(options: RegistrationOptions, { cancelled, expired }: Signals): Promise<boolean> {
   const ended = Promise.withResolvers<boolean>();
-  const [state, secretPath] = [randomBytes(32).toString("base64url"), `/${randomBytes(16).toString("base64url")}`];
+  const state = randomBytes(32).toString("base64url");
+  const secretPath = `/${randomBytes(16).toString("base64url")}`;
   let base = "";
-  let [acceptedCode, isCompleting] = ["", false];
+  let acceptedCode = "";
+  let isCompleting = false;
   const handleRequest = async (request: IncomingMessage): Promise<SetupPage> => {
     const url = URL.parse(request.url ?? "", base);
     if (request.headers.host !== new URL(base).host) return buildErrorPage(421, `Wrong host name. Use ${base}.`);
@@ -59,7 +61,8 @@ export async function runRegistration(options: RegistrationOptions, { cancelled,
     if (!/^[\w-]{1,200}$/.test(code))
       return buildErrorPage(400, "GitHub sent no code. Start again from the URL shown in the terminal.");
     if (isCompleting || (acceptedCode !== "" && acceptedCode !== code)) return busyPage;
-    [acceptedCode, isCompleting] = [code, true];
+    acceptedCode = code;
+    isCompleting = true;
     const { page, outcome } = await options.complete(code);
     if (outcome === "again" && !cancelled.aborted) isCompleting = false;
     else ended.resolve(outcome === "done");

@@ -126,11 +126,12 @@ function buildRow(app: HistoryApp, stage: HistoryStage, view: TerminalView): Req
   const { runs, pending } = findWhatRuns(app.name, stage);
   // The title is shown next to the state, so it must be that of the same commit.
   const titleCommit = pending === undefined ? runs : current;
+  const noCommit = current.state === "removed" ? "none" : "unknown";
   const sinceMs = runs === current ? undefined : runs?.sinceMs;
   return {
     cells: {
       VERSION: formatVersionCell(app.name, runs && selectClusterVersions(runs, stage), view),
-      RUNNING: runs === undefined ? (current.state === "removed" ? "none" : "unknown") : shortenSha(runs.commit),
+      RUNNING: runs === undefined ? noCommit : shortenSha(runs.commit),
       SINCE: `${sinceMs !== undefined && sinceMs <= knownSinceMs ? "over " : ""}${formatAgo(sinceMs, view)}`,
       STATE: formatState(stage, runs?.commit),
       READY: present === undefined ? "" : `${present.ready}/${present.total}`,
@@ -217,7 +218,8 @@ function formatMissingChanges(
   if (items.length > 0) {
     const more = isComplete ? "" : formatIndented("This list may be incomplete.", width);
     const count = `${isComplete ? "" : "at least "}${items.length} ${versions === undefined ? "change" : "version"}${items.length === 1 ? "" : "s"}`;
-    return `\n${formatLine(`${subject}${to.name} is ${count} behind ${from.name}:`, width)}${items.map((it) => formatIndented(it, width)).join("")}${more}`;
+    const heading = formatLine(`${subject}${to.name} is ${count} behind ${from.name}:`, width);
+    return `\n${heading}${items.map((it) => formatIndented(it, width)).join("")}${more}`;
   }
   if (isComplete)
     return versions === undefined ? "" : `\n${formatLine(`${to.name} is not behind ${from.name} in any known version.`, width)}`;

@@ -34,7 +34,8 @@ interface LocatedChange {
 /** Where a pull request or a commit is deployed. If several match, each gets its own table. */
 export function buildChangeOutput({ shown, gitRepoApps }: StatusApps, changeRef: ChangeQuery, view: TerminalView): CommandOutput {
   const histories = [...new Set([...gitRepoApps, ...shown].flatMap(({ stages }) => stages.map((it) => it.history)))];
-  const [getShownApps, getGitRepoApps] = [createChangeAppFinder(shown), createChangeAppFinder(gitRepoApps)];
+  const getShownApps = createChangeAppFinder(shown);
+  const getGitRepoApps = createChangeAppFinder(gitRepoApps);
   const located = findHistoryChanges(histories, changeRef).map((change) =>
     locateChange(change, { shown: getShownApps(change), gitRepoApps: getGitRepoApps(change) }),
   );
@@ -61,7 +62,8 @@ function locateChange(change: HistoryChange, { shown, gitRepoApps }: StatusApps)
     stages.some(({ history }) => listBundleHistories(history).length > 0 && includesChange(history)) &&
     !stages.some((it) => listBundleHistories(it.history).some(includesChange));
   const apps = [...changed, ...gitRepoApps.filter(isOnlyInGitRepoHistory)];
-  const locations = (apps.length > 0 ? apps : shown.length === 1 ? shown : gitRepoApps).flatMap((app) =>
+  const fallbackApps = shown.length === 1 ? shown : gitRepoApps;
+  const locations = (apps.length > 0 ? apps : fallbackApps).flatMap((app) =>
     locateChangeInStages(app, change).map((it) => ({ ...it, app })),
   );
   const listed = new Set<RolloutHistory | undefined>(locations.map((it) => it.stage.history));

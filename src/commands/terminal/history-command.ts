@@ -116,10 +116,8 @@ async function listInScope(
 }
 
 function formatWriterWarning(writer: StoppedWriter, view: TerminalView): string {
-  return `${formatLine(
-    formatStoppedWriter(writer, view.now, (ms) => formatZonedTime(ms, view)),
-    view.width,
-  )}\n`;
+  const text = formatStoppedWriter(writer, view.now, (ms) => formatZonedTime(ms, view));
+  return `${formatLine(text, view.width)}\n`;
 }
 
 function toNotRunningJson(stopped: readonly StoppedWriter[]): object {
@@ -193,12 +191,9 @@ function findHistoriesByName(name: string, all: readonly RolloutHistory[]): read
 }
 
 function describeUnknownHistory({ namespace, name }: GitRepoName, all: readonly RolloutHistory[]): string {
-  const candidates = [
-    ...all,
-    ...[buildGitRepoApps(all)]
-      .flatMap((it) => [...it, ...buildBundleApps(it)])
-      .map((it) => ({ namespace: it.namespace, gitRepo: it.name })),
-  ];
+  const gitRepoApps = buildGitRepoApps(all);
+  const apps = [...gitRepoApps, ...buildBundleApps(gitRepoApps)];
+  const candidates = [...all, ...apps.map((it) => ({ namespace: it.namespace, gitRepo: it.name }))];
   const near = findClosestMatch(name, new Set(candidates.map((it) => it.gitRepo)));
   const suggestion = candidates.find((it) => it.gitRepo === near);
   const remedy =

@@ -31,9 +31,9 @@ const keyColumns: ReadonlySet<string> = new Set(["APP", "STAGE", versionColumn, 
 const movedPlaceholder = "see below";
 
 /**
- * A table as kubectl prints one, of at most `width`. A column without any text is omitted. So is one that is the same in all of
- * several rows, unless scripts depend on it, and a line below the table shows its value once. Every text is made one printable
- * line here, so that no title can move the cursor or forge a row.
+ * A table as kubectl prints one, of at most `width`. An empty column is omitted. A column with the same value in every row is
+ * replaced by one line below the table, unless scripts depend on it (`keyColumns`). Every text is reduced to one printable line,
+ * so that no title can move the cursor or forge a row.
  */
 export function formatTable(rows: readonly TableRow[], width: number): string {
   const all = rows.map(({ cells }) => Object.fromEntries(Object.entries(cells).map(([name, it]) => [name, toOneLine(it)])));
@@ -51,20 +51,14 @@ export function formatTable(rows: readonly TableRow[], width: number): string {
     const below = names.filter((name) => rowCells[name] && isBelow(name)).map((name) => `${name} ${rowCells[name]}`);
     const notes = (rows[index]?.notes ?? []).map((it) => (width === Infinity ? it : truncateEnd(toOneLine(it), noteMax)));
     const lines = [below.join(", "), ...notes].filter((it) => it !== "").map((it) => formatIndented(it, width));
-    return (
-      formatRow(
-        columns,
-        columns.map((it) => it.texts[index] ?? ""),
-      ) + lines.join("")
-    );
+    const texts = columns.map((it) => it.texts[index] ?? "");
+    return formatRow(columns, texts) + lines.join("");
   });
   const shared = nonEmpty.filter((name) => !names.includes(name)).map((name) => formatSharedCell(name, first));
   const hidden = names.filter((name) => widths.get(name) === 0 && minorColumns.has(name));
+  const titles = columns.map((it) => truncateEnd(it.name, it.width));
   return [
-    formatRow(
-      columns,
-      columns.map((it) => truncateEnd(it.name, it.width)),
-    ),
+    formatRow(columns, titles),
     ...body,
     shared.length === 0 ? "" : formatLine(`Same for all: ${shared.join(", ")}`, width),
     hidden.length === 0 ? "" : formatLine(`-o wide also shows ${hidden.join(", ")}.`, width),
@@ -86,14 +80,8 @@ function buildColumn(name: string, rows: readonly Cells[], width: number) {
     return shortNames?.get(text) ?? (textColumns.has(name) ? truncateEnd(text, width) : movedPlaceholder);
   };
   const texts = fullTexts.map((it) => (getDisplayWidth(it) <= width ? it : shorten(it)));
-  return {
-    name,
-    texts,
-    width: Math.min(
-      width,
-      texts.reduce((max, it) => Math.max(max, getDisplayWidth(it)), name.length),
-    ),
-  };
+  const usedWidth = texts.reduce((max, it) => Math.max(max, getDisplayWidth(it)), name.length);
+  return { name, texts, width: Math.min(width, usedWidth) };
 }
 
 function formatRow(columns: readonly { readonly width: number }[], texts: readonly string[]): string {

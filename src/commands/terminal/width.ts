@@ -34,31 +34,46 @@ export function truncateEnd(text: string, width: number): string {
 
 /**
  * Truncates each name that is wider than `width`. It removes the middle, or another part if two names would then look the same.
- * At width 9, `payments-production` becomes `paym…tion`.
+ * At width 9:
+ * - `payments-production` alone becomes `paym…tion`.
+ * - `shop-eu-production` and `shop-us-production` would both become `shop…tion`, so they become `shop-e…on` and `shop-u…on`.
  */
 export function truncateNames(names: readonly string[], width: number): ReadonlyMap<string, string> {
   const long = [...new Set(names)]
     .filter((it) => getDisplayWidth(it) > width)
     .map((name) => ({ name, characters: splitGraphemes(name) }));
-  const keepEnds = (head: number) => (all: readonly string[]) =>
-    [...takeFitting(all, head), ellipsis, ...takeFitting(all.toReversed(), width - 1 - head).toReversed()].join("");
-  const keepMiddle = (start: number) => (all: readonly string[]) =>
-    [ellipsis, ...takeFitting(all.slice(start), width - 2), ellipsis].join("");
-  const half = Math.floor(width / 2);
-  const heads = Array.from({ length: width }, (_, it) => it).sort((one, other) => Math.abs(one - half) - Math.abs(other - half));
   const longest = long.reduce((max, it) => Math.max(max, it.characters.length), 0);
-  const starts = Array.from({ length: width > 2 ? Math.max(0, longest - width) : 0 }, (_, it) => it + 1);
-  const shown = new Map<string, string>();
+  const shortNames = new Map<string, string>();
   const taken = new Set<string>();
-  for (const cut of [...heads.map(keepEnds), ...starts.map(keepMiddle)]) {
-    if (shown.size === long.length) break;
-    for (const [text, [only, other]] of Map.groupBy(long, (it) => cut(it.characters))) {
-      if (only === undefined || other !== undefined || shown.has(only.name) || taken.has(text)) continue;
-      shown.set(only.name, text);
+  for (const cut of listCuts(width, longest)) {
+    if (shortNames.size === long.length) break;
+    for (const [text, [only, other]] of Map.groupBy(long, (it) => applyCut(it.characters, cut, width))) {
+      const isUnique = only !== undefined && other === undefined && !taken.has(text);
+      if (!isUnique || shortNames.has(only.name)) continue;
+      shortNames.set(only.name, text);
       taken.add(text);
     }
   }
-  return new Map(long.map(({ name, characters }) => [name, shown.get(name) ?? keepEnds(half)(characters)]));
+  const defaultCut = { headWidth: Math.floor(width / 2) };
+  return new Map(long.map(({ name, characters }) => [name, shortNames.get(name) ?? applyCut(characters, defaultCut, width)]));
+}
+
+/** Keeps both ends of a name (`headWidth: 4` gives `paym…tion`), or its middle (`skipped: 4` gives `…ents-pr…`). */
+type Cut = { readonly headWidth: number } | { readonly skipped: number };
+
+/** The possible cuts in order of preference: first those that keep both ends, starting with the most even split. */
+function listCuts(width: number, longestName: number): readonly Cut[] {
+  const half = Math.floor(width / 2);
+  const keepingEnds = Array.from({ length: width }, (_, headWidth) => ({ headWidth }));
+  keepingEnds.sort((one, other) => Math.abs(one.headWidth - half) - Math.abs(other.headWidth - half));
+  const skippedMax = width > 2 ? Math.max(0, longestName - width) : 0;
+  return [...keepingEnds, ...Array.from({ length: skippedMax }, (_, index) => ({ skipped: index + 1 }))];
+}
+
+function applyCut(characters: readonly string[], cut: Cut, width: number): string {
+  if ("skipped" in cut) return [ellipsis, ...takeFitting(characters.slice(cut.skipped), width - 2), ellipsis].join("");
+  const tail = takeFitting(characters.toReversed(), width - 1 - cut.headWidth).toReversed();
+  return [...takeFitting(characters, cut.headWidth), ellipsis, ...tail].join("");
 }
 
 /** Breaks a text between words. Only a word that is longer than a whole line is broken itself. */

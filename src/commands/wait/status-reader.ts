@@ -34,7 +34,7 @@ export type PollResult =
 
 type FoundStatus = Extract<PollResult, { kind: "shown" }>;
 
-/** Each newer commit costs a request in every poll. Of more than twice this number, the oldest and the newest are read. */
+/** Each newer commit costs a request in every poll. So only this many of the oldest, and of the newest, are read. */
 const successorsReadMax = 15;
 
 export class StatusReader {
@@ -86,17 +86,17 @@ export class StatusReader {
 
   /** Fleet deploys only the newest commit that a poll finds. A commit that it skipped shares the outcome of those that contain it. */
   async #findInNewer(hosted: HostedRepository, now: number): Promise<PollResult> {
-    const own = { kind: "missing" as const, others: [] as string[] };
-    for await (const { context } of hosted.statuses.list(this.#statusRef.commit)) own.others.push(toOneLine(context));
+    const missing = { kind: "missing" as const, others: [] as string[] };
+    for await (const { context } of hosted.statuses.list(this.#statusRef.commit)) missing.others.push(toOneLine(context));
     const successors = await this.#findSuccessors(hosted, now);
-    if (successors.kind === "unknown") return { ...own, readError: successors.reason };
+    if (successors.kind === "unknown") return { ...missing, readError: successors.reason };
     const { commits } = successors;
     const head = commits.at(-1);
     if (head?.content === "undone") return { kind: "shown", state: "failure", description: `Reverted by ${head.changedBy}` };
-    const read = commits.filter((it) => it.content !== "undone");
-    let newest: PollResult = own;
+    const candidates = commits.filter((it) => it.content !== "undone");
+    let newest: PollResult = missing;
     let hasFailed = false;
-    for (const successor of new Set([...read.slice(0, successorsReadMax), ...read.slice(-successorsReadMax)])) {
+    for (const successor of new Set([...candidates.slice(0, successorsReadMax), ...candidates.slice(-successorsReadMax)])) {
       const { commit } = successor;
       const found = await this.#find(hosted, commit);
       if (found === null) continue;

@@ -50,7 +50,8 @@ export class SuccessorReader {
     const enclosingChanges: (readonly Landing[])[] = [];
     if (isMerged) enclosingChanges.push(await listLandings([firstSuccessor.sha]));
     if (this.#rebase !== null) enclosingChanges.push(await listLandings(this.#rebase.commits));
-    return { kind: "found", commits: traceChangeInSuccessors(firstParents, await listLandings([sha]), enclosingChanges) };
+    const landings = await listLandings([sha]);
+    return { kind: "found", commits: traceChangeInSuccessors({ successors: firstParents, landings, enclosingChanges }) };
   }
 
   /** null unless the commit is the last of several that a pull request made. */

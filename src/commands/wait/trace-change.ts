@@ -17,22 +17,29 @@ export interface Successor {
 const locateWithoutApps = createFileLocator({ paths: [], otherPaths: () => [] });
 const locateFile: FileLocator = (file) => (locateWithoutApps(file) === "nowhere" ? "nowhere" : "inside");
 
+interface ChangeHistory {
+  /** The newer commits to report on, oldest first. */
+  readonly successors: readonly CommitNode[];
+  /** The branch's history, in which only the awaited commit is marked as a pull request, so that the ledger traces it. */
+  readonly landings: readonly Landing[];
+  /** The same history for each merge or rebase that brought the commit to the branch, with all of that marked instead. */
+  readonly enclosingChanges: readonly (readonly Landing[])[];
+}
+
 /**
- * Computes how much of a change remains in each of `commits`. The change is the only pull request in `landings`. Each of
- * `enclosingChanges` is the same history with a larger change as its only pull request. For example, if C is the last commit of a
- * rebased pull request A-B-C, then `landings` traces C and an enclosing change traces A-B-C, so that a revert of the whole pull
- * request also undoes C.
+ * Computes how much of the awaited commit's change remains in each successor. For example, a pull request with the stack of commits
+ * A-B-C is rebased onto the branch, and `wait` follows C. Then D changes another file, and E reverts the whole pull request:
+ * - `successors` is [D, E].
+ * - `landings` traces the lines of C alone. They remain in D. E restores the lines from before A, which need not be those that C
+ *   removed, so this trace may not show E as a revert.
+ * - `enclosingChanges` has one history, which traces A-B-C as one change. E undoes that change, so C is "undone" in E.
  */
-export function traceChangeInSuccessors(
-  commits: readonly CommitNode[],
-  landings: readonly Landing[],
-  enclosingChanges: readonly (readonly Landing[])[],
-): readonly Successor[] {
+export function traceChangeInSuccessors({ successors, landings, enclosingChanges }: ChangeHistory): readonly Successor[] {
   const ownTrace = traceLandings(landings, locateFile);
   const enclosingTraces = enclosingChanges.map((it) => traceLandings(it, locateFile));
   // The GitRepo's folders are not known here. If the change is undone in only one folder, that may be the one that counts.
   const folderTraces = [landings, ...enclosingChanges].flatMap(traceByFolder);
-  return commits.map(({ sha }) => {
+  return successors.map(({ sha }) => {
     const findUndone = (traces: readonly TraceByCommit[]) =>
       traces.map((it) => it.get(sha)).find((it) => it?.content === "undone");
     const found = findUndone([ownTrace, ...enclosingTraces]) ?? ownTrace.get(sha);

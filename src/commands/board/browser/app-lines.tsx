@@ -139,7 +139,8 @@ type StageGroup = readonly [StageView, ...StageView[]];
 
 function groupStages(stages: readonly StageView[], getKey: (stage: StageView) => string): StageGroup[] {
   const groups = new Map<string, StageGroup>();
-  for (const [key, stage] of stages.map((it) => [getKey(it), it] as const)) {
+  for (const stage of stages) {
+    const key = getKey(stage);
     const group = groups.get(key);
     groups.set(key, group === undefined ? [stage] : [...group, stage]);
   }

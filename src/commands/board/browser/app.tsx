@@ -71,6 +71,8 @@ const metricNames = ["Deployments", "Duration", "Lead time", "Failure rate", "Ti
 function MetricsRow({ stage: { name, figures } }: { stage: AppStage }) {
   const { deployments, deploymentsPerDay, durationMs, leadTimeMs, failureRate, failures, finished, recoveryMs, fromMs } = figures;
   const total = `${deployments} in ${formatRoughDuration(Date.now() - fromMs)}`;
+  // A rate above zero is never rounded to 0 %.
+  const formatPercent = (rate: number) => `${Math.max(Math.sign(failures), Math.round(rate * 100))} %`;
   const cells = [
     deploymentsPerDay === null
       ? [String(deployments), `in ${formatRoughDuration(Date.now() - fromMs)}`]
@@ -79,7 +81,7 @@ function MetricsRow({ stage: { name, figures } }: { stage: AppStage }) {
     leadTimeMs === null ? ["–", "no merges recorded"] : [formatRoughDuration(leadTimeMs), "from merge to deployment"],
     failureRate === null
       ? ["–", "no finished rollouts"]
-      : [`${Math.max(Math.sign(failures), Math.round(failureRate * 100))} %`, `${failures} of ${countNoun(finished, "rollout")}`],
+      : [formatPercent(failureRate), `${failures} of ${countNoun(finished, "rollout")}`],
     recoveryMs === null
       ? ["–", failures === 0 ? "no failures" : "not recovered yet"]
       : [formatRoughDuration(recoveryMs), "after a failure"],

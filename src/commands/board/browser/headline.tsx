@@ -43,8 +43,10 @@ function summarizeApps({ counts, caveats = [], blocks = [] }: BoardView, noun: s
   const countApps = (predicate: (state: BadgeState) => boolean) =>
     counts.reduce((sum, it) => sum + (predicate(it.state) ? it.count : 0), 0);
   const total = countApps((it) => it !== "removed");
+  const allPrefix = total > 2 ? "All " : "";
+  /** "1 of 5 apps needs", or "All 5 apps are". */
   const formatCount = (count: number, singular: string, plural: string) =>
-    `${count < total ? `${count} of ` : total > 2 ? "All " : ""}${countNoun(total, noun)} ${count === 1 ? singular : plural}`;
+    `${count < total ? `${count} of ` : allPrefix}${countNoun(total, noun)} ${count === 1 ? singular : plural}`;
   const [worst] = counts;
   if (worst === undefined) return ["unknown", "No matching apps"];
   const { state, count } = worst;

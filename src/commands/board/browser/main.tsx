@@ -20,7 +20,8 @@ function Page() {
   const main = useRef<HTMLElement>(null);
   // The previous view stays until the next one is loaded, so the title and the focus follow the response and not the address.
   const loadedQuery = new URLSearchParams(url.split("?")[1]);
-  const [app, commit] = [loadedQuery.get("app") ?? "", loadedQuery.get("commit") ?? ""];
+  const app = loadedQuery.get("app") ?? "";
+  const commit = loadedQuery.get("commit") ?? "";
   const viewKey = [
     app,
     loadedQuery.get("bundle"),
@@ -29,6 +30,7 @@ function Page() {
     loadedQuery.get("started"),
     loadedQuery.get("page"),
   ].join(" ");
+  const writersClass = areAllWritersStopped ? "unseen" : "";
   const isFirst = useRef(true);
   useEffect(() => {
     if (data === null) return;
@@ -48,7 +50,7 @@ function Page() {
         </a>
         <span class="scope">{data?.scope}</span>
         <span id="currency" role="status">
-          {!isCurrent ? <StateBadge state="stale" /> : data === null ? "Loading" : <StateBadge state="live" />}
+          {isCurrent && data === null ? "Loading" : <StateBadge state={isCurrent ? "live" : "stale"} />}
         </span>
       </header>
       {problem !== "" && (
@@ -68,7 +70,7 @@ function Page() {
           ))}
         </div>
       )}
-      <main ref={main} tabIndex={-1} class={problem === "" ? (areAllWritersStopped ? "unseen" : "") : "stale"}>
+      <main ref={main} tabIndex={-1} class={problem === "" ? writersClass : "stale"}>
         {writerWarning !== "" && <p class="soft">Note: {writerWarning}</p>}
         {data?.view && (
           <CurrentView view={data.view} address={address} loadedAddress={parseBoardAddress(loadedQuery)} isCurrent={isCurrent} />

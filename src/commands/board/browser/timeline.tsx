@@ -108,7 +108,7 @@ interface LaneProps {
 
 /**
  * The deployed versions are drawn first. Periods of deploying and of failure cover them, because not every cluster ran the
- * version successfully then. Rollouts are newest first, so `index + 1` is the earlier one.
+ * version successfully then.
  */
 function Bands({ stage, x, app }: LaneProps & { app: string }) {
   const [firstMs = 0, now = 0] = x.domain().map(Number);
@@ -139,16 +139,15 @@ function Bands({ stage, x, app }: LaneProps & { app: string }) {
       {renderBand("unknown", [firstMs, stage.knownSinceMs], "unknown")}
       {renderBand("unknown", [endMs, now], state === "removed" ? "removed" : "unknown")}
       {deployed.map((rollout, index) => {
+        // The list is newest first.
+        const earlier = deployed[index + 1];
+        const later = deployed[index - 1];
         const { deployedMs = 0 } = rollout;
         const availableWidth = x(findNextBandMs(deployedMs)) - x(deployedMs);
-        const label = listLabelCandidates(rollout, { before: deployed[index + 1], stage, app }).find(
-          (it) => estimateTextWidth(it) < availableWidth,
-        );
-        return renderBand(
-          "ran",
-          [deployedMs, Math.min(deployed[index - 1]?.deployedMs ?? endMs, findRemovalMs(deployedMs))],
-          label,
-        );
+        const labels = listLabelCandidates(rollout, { before: earlier, stage, app });
+        const label = labels.find((it) => estimateTextWidth(it) < availableWidth);
+        const untilMs = Math.min(later?.deployedMs ?? endMs, findRemovalMs(deployedMs));
+        return renderBand("ran", [deployedMs, untilMs], label);
       })}
       {rollouts.map((it) => renderBand("deploying", [it.startedMs, it.endedMs ?? findRemovalMs(it.startedMs)]))}
       {rollouts.map(
@@ -189,6 +188,7 @@ function CurrentLabel({ stage, x, app }: LaneProps & { app: string }) {
 function Symbols({ stage, x }: LaneProps) {
   const isSuccessful = (it: ListedRollout) => it.outcome === "deployed";
   const positions = stage.rollouts.map((it) => x(it.startedMs));
+  // The rollouts are newest first, so the previous position is further to the right.
   const isCrowded = positions.filter((at, index) => (positions[index - 1] ?? Infinity) - at < 16).length > positions.length / 3;
   const sorted = stage.rollouts.toReversed().toSorted((one, other) => Number(isSuccessful(other)) - Number(isSuccessful(one)));
   return sorted.map((it) => (
