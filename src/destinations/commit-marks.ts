@@ -45,7 +45,7 @@ export interface CommitMark<Hosted extends HostedRepository = HostedRepository> 
   /** Reads the commit's mark from the host, across all pages; `noMark` if there is none. */
   read(hosted: Hosted, write: StatusWrite): Promise<ShownMark>;
   /** Writes the mark over `shown`, and returns the new `ShownMark.id`. */
-  write(hosted: Hosted, write: StatusWrite & { readonly worth: WritePriority }, shown: ShownMark): Promise<number>;
+  write(hosted: Hosted, write: StatusWrite & { readonly priority: WritePriority }, shown: ShownMark): Promise<number>;
 }
 
 /** A commit without a mark of ours. */
@@ -93,23 +93,23 @@ type WriteOutcome = SendOutcome & { readonly isCommitSpecific?: boolean };
 async function writeMarks(context: MarkContext): Promise<SendOutcome> {
   const running = getRunningCommit(context.batch.attempt.message);
   const notes: string[] = [];
-  let ownOutcome: SendOutcome | null = null;
+  let runningOutcome: SendOutcome | null = null;
   /** The earliest time to retry a commit that the host has not found yet. */
-  let knownFromMs = 0;
+  let retryFromMs = 0;
   for (const write of context.batch.writes) {
     const { isCommitSpecific = false, ...outcome } = await (write.sha === running ? writeMark : writeMarkOnOtherCommit)(
       context,
       write,
     );
     if (outcome.kind === "delivered") continue;
-    if (!isCommitSpecific) return delayRetry(outcome, knownFromMs);
-    if (outcome.kind === "retry") knownFromMs = Math.max(knownFromMs, outcome.notBeforeMs);
+    if (!isCommitSpecific) return delayRetry(outcome, retryFromMs);
+    if (outcome.kind === "retry") retryFromMs = Math.max(retryFromMs, outcome.notBeforeMs);
     // A 404 for the running commit may mean that the repository is missing. Send no more such requests (github-facts §1.7).
     if (outcome.kind === "park" && outcome.code === "NotFound" && write.sha === running) return outcome;
-    if (write.sha === running) ownOutcome = outcome;
+    if (write.sha === running) runningOutcome = outcome;
     else notes.push(`not shown on ${write.sha.slice(0, 7)}: ${outcome.reason}`);
   }
-  return ownOutcome === null ? { kind: "delivered", ...joinDeliveryNotes(notes) } : delayRetry(ownOutcome, knownFromMs);
+  return runningOutcome === null ? { kind: "delivered", ...joinDeliveryNotes(notes) } : delayRetry(runningOutcome, retryFromMs);
 }
 
 /** A mark on a commit other than the running one is abandoned if the commit is gone. Only a second 404 proves that. */
@@ -160,7 +160,7 @@ async function writeMark(context: MarkContext, write: StatusWrite): Promise<Writ
     if (shown !== null && mark.matches?.(shown, write) === false) shown = null;
     let isWrite = false;
     try {
-      if (shown === null && !(cached === null && isFresh(attempt, write))) {
+      if (shown === null && !(cached === null && isCertainlyUnmarked(attempt, write))) {
         shown = await mark.read(hosted, write);
         memory.set(JSON.stringify(shown));
       }
@@ -168,7 +168,7 @@ async function writeMark(context: MarkContext, write: StatusWrite): Promise<Writ
       if (isKept || shouldSkipWrite({ overwrites: write.overwrites, wanted }, shown ?? noMark)) return { kind: "delivered" };
       isWrite = true;
       memory.set(unknownContent);
-      const id = await mark.write(hosted, { ...write, worth: getWritePriority(write, attempt.message) }, shown ?? noMark);
+      const id = await mark.write(hosted, { ...write, priority: getWritePriority(write, attempt.message) }, shown ?? noMark);
       memory.set(JSON.stringify({ id, ...wanted } satisfies ShownMark));
       return { kind: "delivered" };
     } catch (error) {
@@ -215,7 +215,7 @@ function parseShown(text: string | null): ShownMark | null {
 }
 
 /** True if no earlier message can have marked this commit. */
-function isFresh({ message, verify }: Attempt, { sha }: StatusWrite): boolean {
+function isCertainlyUnmarked({ message, verify }: Attempt, { sha }: StatusWrite): boolean {
   return sha === message.commit && !verify && message.relation === "ahead" && message.epoch === 0;
 }
 

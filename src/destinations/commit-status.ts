@@ -74,7 +74,7 @@ function createStatusMark(
       // The default link is not compared: it can change when the pull request becomes known, which must not cost a write.
       return found === null ? noMark : { id: 0, ...toMarkContent({ ...found, targetUrl: shared.targetUrl && found.targetUrl }) };
     },
-    async write({ statuses }, { sha, state, description, worth: priority }) {
+    async write({ statuses }, { sha, state, description, priority }) {
       const targetUrl = shared.targetUrl || buildChangeUrl(attempt.message, sha);
       const write = () => statuses.write(sha, { state, description, ...shared, targetUrl }, { gitRepo, priority });
       const upcoming = { ...statusKey, sha, isOwnCommit: sha === commit, isOutcome: state !== "pending", now: io.now() };

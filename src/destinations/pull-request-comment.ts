@@ -148,7 +148,7 @@ async function reconcileComment(update: CommentUpdate, io: DestinationIo): Promi
     !hasUnreportedFailure(rows, cached.reported) && (cached.reported.announcements === 0 || isUpToDate(update, cached));
   if (cachedComment !== null && canUseCache(cachedComment) && (await editComment(update, cachedComment, io))) return;
   // This process has not written the comment yet, the comment was deleted, or an announcement may need a write.
-  const { found, told: reportedBefore, announcement } = await readConversation(update);
+  const { found, reported: reportedBefore, announcement } = await readConversation(update);
   const isAnnounced = found !== null && hasUnreportedFailure(rows, reportedBefore);
   const reported = isAnnounced ? await postAnnouncement(update, reportedBefore) : reportedBefore;
   if (!isAnnounced && announcement !== undefined)
@@ -247,15 +247,15 @@ async function editComment(update: CommentUpdate, cached: CachedComment, io: Des
 function buildContent(
   { context, rows, body }: CommentUpdate,
   before: ReportedFailures,
-): { readonly body: string; readonly told: ReportedFailures } {
+): { readonly body: string; readonly reported: ReportedFailures } {
   const reported = addReportedFailures(rows, before);
-  return { body: context.comments.sanitizeBody(embedReportedFailures(body, reported)), told: reported };
+  return { body: context.comments.sanitizeBody(embedReportedFailures(body, reported)), reported };
 }
 
 /** A truncated response has no id: the write succeeded, but the comment must be found again. */
 function cacheComment(
   memory: SlotMemory,
-  { id, body, told: reported }: { id: number | null; body: string; told: ReportedFailures },
+  { id, body, reported }: { id: number | null; body: string; reported: ReportedFailures },
 ): void {
   memory.set(typeof id === "number" ? JSON.stringify({ id, hash: hashBody(body), reported } satisfies CachedComment) : null);
 }
@@ -268,7 +268,7 @@ function buildWrite({ context: { pullRequest, attempt }, fingerprint }: CommentU
 
 interface Conversation {
   readonly found: Omit<CachedComment, "reported"> | null;
-  readonly told: ReportedFailures;
+  readonly reported: ReportedFailures;
   /** The last one. */
   readonly announcement: OwnComment | undefined;
 }
@@ -289,7 +289,7 @@ async function readConversation(update: CommentUpdate): Promise<Conversation> {
     .map((it) => parseReportedFailures(it.body))
     .reduce((newest, it) => (it.announcements > newest.announcements ? it : newest), reportedInComment);
   const announcement = announcements.at(-1);
-  return { found: comment === undefined ? null : { id: comment.id, hash: hashBody(comment.body) }, told: reported, announcement };
+  return { found: comment === undefined ? null : { id: comment.id, hash: hashBody(comment.body) }, reported, announcement };
 }
 
 /** A host may change the line endings and the trailing whitespace of a body. */

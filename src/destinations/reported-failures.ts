@@ -30,20 +30,20 @@ const keysMax = 50;
 export function hasUnreportedFailure(rows: readonly CommentRow[], reported: ReportedFailures): boolean {
   return (
     listOpenRowKeys(rows, reported).length === 0 &&
-    rows.some((row) => row.needsAnnouncement && !reported.failures.includes(failureKey(row)))
+    rows.some((row) => row.needsAnnouncement && !reported.failures.includes(getFailureKey(row)))
   );
 }
 
 /** The failures that are reported once the comment shows these rows. */
 export function addReportedFailures(rows: readonly CommentRow[], reported: ReportedFailures): ReportedFailures {
-  const alarming = rows.filter((row) => row.needsAnnouncement);
+  const failedRows = rows.filter((row) => row.needsAnnouncement);
   const open = listOpenRowKeys(rows, reported);
-  const [firstMs = 0] = alarming.map((row) => Math.floor(row.updatedMs)).sort((a, b) => a - b);
-  const latest = (keys: readonly string[]) => [...new Set(keys)].slice(-keysMax);
+  const [firstMs = 0] = failedRows.map((row) => Math.floor(row.updatedMs)).sort((a, b) => a - b);
+  const keepLatest = (keys: readonly string[]) => [...new Set(keys)].slice(-keysMax);
   return {
     announcements: reported.announcements,
-    failures: latest([...reported.failures, ...alarming.map(failureKey)]),
-    openRows: latest([...open, ...alarming.map(rowKey)].sort()),
+    failures: keepLatest([...reported.failures, ...failedRows.map(getFailureKey)]),
+    openRows: keepLatest([...open, ...failedRows.map(getRowKey)].sort()),
     sinceMs: open.length > 0 ? reported.sinceMs : firstMs,
   };
 }
@@ -69,20 +69,20 @@ const unresolvedStates: ReadonlySet<CommentRow["state"]> = new Set<CommentRow["s
 
 /** True if a row that needed an announcement is still failed, rolled back or in progress. */
 export function showsOpenFailure(rows: readonly CommentRow[], { openRows }: ReportedFailures): boolean {
-  return rows.some((row) => unresolvedStates.has(row.state) && openRows.includes(rowKey(row)));
+  return rows.some((row) => unresolvedStates.has(row.state) && openRows.includes(getRowKey(row)));
 }
 
 function listOpenRowKeys(rows: readonly CommentRow[], { openRows, sinceMs }: ReportedFailures): readonly string[] {
   if (openRows.length === 0) return [];
   const unresolved = rows.filter(({ state, updatedMs }) => unresolvedStates.has(state) || updatedMs < sinceMs);
-  return unresolved.map(rowKey).filter((it) => openRows.includes(it));
+  return unresolved.map(getRowKey).filter((it) => openRows.includes(it));
 }
 
-function failureKey({ state, commit }: CommentRow): string {
+function getFailureKey({ state, commit }: CommentRow): string {
   return hashKeyParts(state, commit);
 }
 
-function rowKey({ gitRepo, target }: CommentRow): string {
+function getRowKey({ gitRepo, target }: CommentRow): string {
   return hashKeyParts(gitRepo, target);
 }
 

@@ -50,11 +50,11 @@ export async function sendWebhookRequest(
   { attempt, io, signal }: WebhookSendContext,
   render: () => RequestParts,
 ): Promise<WebhookResult> {
-  const usable = new ValidatingSecretReader(io, signal);
-  const secrets = usable.values;
+  const reader = new ValidatingSecretReader(io, signal);
+  const secrets = reader.values;
   let request: HttpRequest;
   try {
-    request = await buildWebhookRequest(attempt, render(), { secrets: usable, now: io.now() });
+    request = await buildWebhookRequest(attempt, render(), { secrets: reader, now: io.now() });
   } catch (error) {
     return { outcome: toUnsentOutcome(error), response: null, secrets };
   }

@@ -39,14 +39,14 @@ export const webhookDestination: Destination<WebhookConfig> = {
     if (config.perCommit === true) return await sendStatuses(context);
     if (!hasFollowUp(config)) return (await sendInitialRequest(context)).outcome;
     const { followUp } = config;
-    const delivered = (outcome: Extract<SendOutcome, { kind: "delivered" }>, values: RememberedValues): SendOutcome => {
+    const addThread = (outcome: Extract<SendOutcome, { kind: "delivered" }>, values: RememberedValues): SendOutcome => {
       const thread = advanceThread(config, message, values);
       return { ...outcome, ...(thread !== null && { thread }) };
     };
     const remembered = getThreadValues(config, message, attempt.thread);
     if (remembered !== null) {
       const outcome = await sendFollowUps(context, { followUp, remembered });
-      if (outcome !== "lost") return outcome.kind === "delivered" ? delivered(outcome, remembered) : outcome;
+      if (outcome !== "lost") return outcome.kind === "delivered" ? addThread(outcome, remembered) : outcome;
     }
     if (!mayStartThread(followUp, message)) {
       const remark = `${getWebhookReceiverName(config)} no longer has the message or issue that was created for the failure, so nothing was sent`;
@@ -57,7 +57,7 @@ export const webhookDestination: Destination<WebhookConfig> = {
     const extracted = extractRememberedValues(followUp, response, secrets);
     // The receiver has the message, so a retry would only post it again.
     if (extracted.kind === "unusable") return { kind: "delivered", remark: `no follow-up is possible: ${extracted.reason}` };
-    return delivered(outcome, extracted.remembered);
+    return addThread(outcome, extracted.remembered);
   },
 };
 

@@ -52,10 +52,10 @@ export class GitReader implements RepositoryHost {
     { branch, isRoutine = false, ...query }: Parameters<RepositoryHost["branchHead"]>[0],
     signal: AbortSignal,
   ): Promise<HostQueryResult<"head">> {
-    const followed = getTrackedRef({ branch, revision: "" });
+    const trackedRef = getTrackedRef({ branch, revision: "" });
     return await this.#query(query, signal, async (git) => ({
       kind: "head",
-      sha: await git.branchHead(followed, { isRoutine }),
+      sha: await git.branchHead(trackedRef, { isRoutine }),
     }));
   }
 
@@ -125,10 +125,10 @@ export class GitReader implements RepositoryHost {
         const { git } = await host.open(repository, signal);
         return await run(git.withCache?.(this.#cache.forScope(scope)) ?? git, host, scope);
       } catch (error) {
-        const next = await this.#toFailedResult({ repository, host, signal }, host.classifyError(error, this.#clock.now()));
-        if (next.kind === "commitNotKnown") return next;
+        const result = await this.#toFailedResult({ repository, host, signal }, host.classifyError(error, this.#clock.now()));
+        if (result.kind === "commitNotKnown") return result;
         // A temporary failure of one account takes precedence over a permanent failure of another, so that the query is retried.
-        if (failed === null || next.kind === "unavailable") failed = next;
+        if (failed === null || result.kind === "unavailable") failed = result;
       }
     }
     return failed ?? { kind: "noRepository", reason: "no account is available" };

@@ -160,22 +160,22 @@ class FirstParentWalker {
   async #splitStack({ sha, parents, layers }: FoundCommit): Promise<readonly LandingOutline[] | null> {
     if (layers === undefined) return null;
     const line = this.#getLineTo(parents[1]);
-    const lastCommits = layers
+    const slices = layers
       .map((it) => ({ ...it, end: line.findIndex((commit) => commit.sha === it.pullRequest.headSha) + 1 }))
       .sort((one, other) => one.end - other.end);
-    const isStraight = line.every((it) => it.parents.length === 1 && (it.pullRequest?.mergeCommit ?? sha) === sha);
-    const hasCommits = lastCommits.every((it, index) => it.end > (lastCommits[index - 1]?.end ?? 0));
-    if (!isStraight || !hasCommits || lastCommits.at(-1)?.end !== line.length) return null;
+    const isLinear = line.every((it) => it.parents.length === 1 && (it.pullRequest?.mergeCommit ?? sha) === sha);
+    const hasCommits = slices.every((it, index) => it.end > (slices[index - 1]?.end ?? 0));
+    if (!isLinear || !hasCommits || slices.at(-1)?.end !== line.length) return null;
     this.takeLine(parents[1]);
     const outlines: LandingOutline[] = [];
-    for (const [index, { pullRequest, end }] of lastCommits.entries()) {
-      const own = line.slice(lastCommits[index - 1]?.end ?? 0, end);
+    for (const [index, { pullRequest, end }] of slices.entries()) {
+      const own = line.slice(slices[index - 1]?.end ?? 0, end);
       const carries: LandingOutline[] = [];
       for (const it of own) carries.push(...(await this.#findCarried(it, pullRequest)));
       outlines.push({
         commit: sha,
         pullRequest,
-        target: lastCommits[0]?.target,
+        target: slices[0]?.target,
         commits: own.map((it) => it.sha),
         carries: dedupeOutlines(carries),
       });
@@ -198,8 +198,11 @@ class FirstParentWalker {
     // A squash may repeat the `cherry-pick -x` trailers of its commits, or omit them.
     const originals = (await picks?.findOriginals(commit)) ?? [];
     const copies = originals.map(({ pullRequest, commits }) => ({ commit: commit.sha, pullRequest, commits, carries: [] }));
-    const isOwn = branch.every((it) => it.pullRequest === null);
-    return dedupeOutlines([...(isOwn ? branch.flatMap((it) => it.carries) : branch.map(attributeToCarrier)), ...copies]);
+    const hasNoPullRequests = branch.every((it) => it.pullRequest === null);
+    return dedupeOutlines([
+      ...(hasNoPullRequests ? branch.flatMap((it) => it.carries) : branch.map(attributeToCarrier)),
+      ...copies,
+    ]);
   }
 }
 

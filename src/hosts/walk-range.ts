@@ -32,10 +32,10 @@ export async function walkRange(
     }
   };
   /** Returns the commit at which the walk stopped; "" after a root commit. */
-  const walk = async (start: string, { isSide }: { isSide: boolean }) => {
+  const walk = async (start: string, { isMergedBranch }: { isMergedBranch: boolean }) => {
     let sha = start;
     while (sha !== "" && found.size < walkedCommitsMax && !found.has(sha) && !(await isInBase(sha))) {
-      if (isSide && !canCompare) break;
+      if (isMergedBranch && !canCompare) break;
       const commit = await cached(`listed ${sha}`, () => fetchListedCommit(git, sha));
       found.set(sha, commit);
       mergedHeads.push(...commit.parents.slice(1));
@@ -43,8 +43,8 @@ export async function walkRange(
     }
     return sha;
   };
-  if ((await walk(head, { isSide: false })) !== base && !canCompare) return null;
-  for (const side of mergedHeads) await walk(side, { isSide: true });
+  if ((await walk(head, { isMergedBranch: false })) !== base && !canCompare) return null;
+  for (const mergedHead of mergedHeads) await walk(mergedHead, { isMergedBranch: true });
   return sortParentsFirst([...found.values()].reverse());
 }
 

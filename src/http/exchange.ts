@@ -83,13 +83,13 @@ export class HttpExchange implements Dispatcher.DispatchHandler {
     this.#fail(error);
   }
 
-  #resolveResponse(broken: Pick<HttpResponse, "isIncomplete"> = {}): void {
+  #resolveResponse(flags: Pick<HttpResponse, "isIncomplete"> = {}): void {
     this.#isSettled = true;
     const head = { status: this.#status, headers: this.#headers };
     // The status counts even if the body is rejected, because the receiver has acted on the request.
     const unreadableReason = checkContentEncoding(head, { sender: this.#receiver, offered: "identity" });
     if (unreadableReason !== null) return this.#done.resolve({ ...head, body: "", unreadableReason });
-    this.#done.resolve({ ...head, body: Buffer.concat(this.#chunks).toString("utf8"), ...broken });
+    this.#done.resolve({ ...head, body: Buffer.concat(this.#chunks).toString("utf8"), ...flags });
   }
 
   /** Once the status has arrived, it counts as the response, even if the body is incomplete. */

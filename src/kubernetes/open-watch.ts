@@ -24,7 +24,7 @@ export interface OpenWatchOptions {
  */
 export class OpenWatch {
   /** Why the watch ended: "server", unless this class ended it. */
-  endReason: "server" | "silent" | "due" | "reopened" = "server";
+  endReason: "server" | "idle" | "due" | "reopened" = "server";
   readonly openedMs: number;
   /** The query parameters of the watch request. */
   readonly query: KubernetesQuery;
@@ -81,7 +81,7 @@ export class OpenWatch {
 
   #checkIdle(): void {
     const dueMs = this.#lastDataMs + this.#idleMs;
-    if (this.#clock.now() >= dueMs) this.#finish("silent");
+    if (this.#clock.now() >= dueMs) this.#finish("idle");
     else this.#cancelIdle = this.#clock.wakeAt(dueMs, () => this.#checkIdle());
   }
 

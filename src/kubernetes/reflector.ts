@@ -69,7 +69,7 @@ export class Reflector<Record> {
   /** Checks that failed in a row. */
   #checkFailures = 0;
   #watchedMs = 0;
-  #open: OpenWatch | null = null;
+  #currentWatch: OpenWatch | null = null;
   /** The last reported problem that keeps the reflector from being up to date; "" if there is none. */
   #lastProblem = "";
   readonly #objectErrors = new Set<string>();
@@ -98,7 +98,7 @@ export class Reflector<Record> {
 
   /** Reopens the watch, to check whether an idle server is still reachable (`stats.lastDataMs`). */
   reopen(): void {
-    this.#open?.reopen();
+    this.#currentWatch?.reopen();
   }
 
   /** Stops all requests and reports, even during a list. Resolves when no request is in flight. */
@@ -118,7 +118,7 @@ export class Reflector<Record> {
       this.#watchedMs = 0;
       const error = await this.#attempt();
       if (signal.aborted) return;
-      if ((this.#isCheckDue || this.#open?.endReason === "reopened") && error === null) continue;
+      if ((this.#isCheckDue || this.#currentWatch?.endReason === "reopened") && error === null) continue;
       const lastedMs = clock.now() - startedMs;
       const ms = this.#backoff.nextDelayMs({ lastedMs, watchedMs: this.#watchedMs, ...this.#classifyAttempt(error) });
       await pause({ clock, ms, signal });
@@ -183,7 +183,7 @@ export class Reflector<Record> {
   async #watch(): Promise<void> {
     const { client, clock, path, random } = this.#options;
     const watch = new OpenWatch({ clock, random, parent: this.#stopping.signal, endMs: this.#listDueMs });
-    this.#open = watch;
+    this.#currentWatch = watch;
     this.stats.watches += 1;
     try {
       await client.watch(path, {
@@ -198,7 +198,7 @@ export class Reflector<Record> {
     } finally {
       watch.release();
       this.#watchedMs = watch.ageMs;
-      if (watch.endReason === "silent") this.stats.idleTimeouts += 1;
+      if (watch.endReason === "idle") this.stats.idleTimeouts += 1;
       if (watch.endReason === "due") this.#isCheckDue = true;
     }
   }

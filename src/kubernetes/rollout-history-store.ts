@@ -22,7 +22,7 @@ const triesMax = 3;
 /** Pages can be large, because they contain only metadata. */
 const pageItemsMax = 500;
 
-type Change = (kept: StoredHistory | null) => StoredHistory | null;
+type Change = (stored: StoredHistory | null) => StoredHistory | null;
 
 interface Address {
   readonly namespace: string;
@@ -70,13 +70,14 @@ export class KubernetesHistoryStore implements HistoryStore {
       const { namespace = "", name, resourceVersion, annotations } = metadata;
       const address = { namespace, name };
       const endedMs = Date.parse(annotations?.[historyEndAnnotation] ?? "");
-      const markUnused: Change = (kept) => {
-        const unkeptMs = isKept(address) || kept?.history.deletedMs !== undefined ? undefined : (kept?.unkeptMs ?? now);
-        return kept === null || kept.unkeptMs === unkeptMs ? null : { ...kept, unkeptMs };
+      const markUnused: Change = (stored) => {
+        const unkeptMs = isKept(address) || stored?.history.deletedMs !== undefined ? undefined : (stored?.unkeptMs ?? now);
+        return stored === null || stored.unkeptMs === unkeptMs ? null : { ...stored, unkeptMs };
       };
       const hasGrant = isGranted?.(address);
       const showsGrant = annotations?.[historyGrantAnnotation] === "true";
-      const markGrant: Change = (kept) => kept && { ...kept, history: { ...kept.history, isGranted: hasGrant || undefined } };
+      const markGrant: Change = (stored) =>
+        stored && { ...stored, history: { ...stored.history, isGranted: hasGrant || undefined } };
       try {
         if (hasGrant !== undefined && hasGrant !== showsGrant) await this.#update(address, markGrant, signal);
         if (isKept(address) !== Number.isNaN(endedMs)) await this.#update(address, markUnused, signal);
@@ -86,7 +87,7 @@ export class KubernetesHistoryStore implements HistoryStore {
             preconditions: { resourceVersion },
           });
         else if (annotations?.[errorsReadAnnotation] === undefined || annotations[historyLeaseAnnotation] !== this.#lease)
-          await this.#update(address, (kept) => kept, signal);
+          await this.#update(address, (stored) => stored, signal);
       } catch (error) {
         errors.push(error);
       }
@@ -104,35 +105,35 @@ export class KubernetesHistoryStore implements HistoryStore {
 
   async #update(address: Address, change: Change, signal: AbortSignal): Promise<void> {
     for (let tries = 1; ; tries += 1) {
-      const stored = await this.#client
+      const existing = await this.#client
         .get(toResourcePath(resources.rolloutHistories, address), { signal })
         .catch(nullIfNotFound);
-      const before = stored && fromHistoryObject(stored);
+      const before = existing && fromHistoryObject(existing);
       // A history that has moved from another shard must name this shard's Lease, even if nothing else has changed.
-      const kept = change(before) ?? (stored?.metadata.annotations?.[historyLeaseAnnotation] === this.#lease ? null : before);
+      const stored = change(before) ?? (existing?.metadata.annotations?.[historyLeaseAnnotation] === this.#lease ? null : before);
       try {
-        if (kept !== null) await this.#write(kept, stored, signal);
+        if (stored !== null) await this.#write(stored, existing, signal);
         return;
       } catch (error) {
-        const isConflict = hasStatus(error, 409) || (stored !== null && hasStatus(error, 404));
+        const isConflict = hasStatus(error, 409) || (existing !== null && hasStatus(error, 404));
         if (!isConflict || tries >= triesMax) throw error;
       }
     }
   }
 
   /** Keeps the labels and annotations that others, such as a backup tool, have put on the object. */
-  async #write(kept: StoredHistory, stored: KubernetesObject | null, signal: AbortSignal): Promise<void> {
-    const object = toHistoryObject({ ...kept, history: { ...kept.history, lease: this.#lease } }, this.#shard);
+  async #write(stored: StoredHistory, existing: KubernetesObject | null, signal: AbortSignal): Promise<void> {
+    const object = toHistoryObject({ ...stored, history: { ...stored.history, lease: this.#lease } }, this.#shard);
     const { namespace, name, labels, annotations } = object.metadata;
     const options = { signal, isMetadataOnly: true };
-    if (stored === null) {
+    if (existing === null) {
       await this.#client.create(toResourcePath(resources.rolloutHistories, { namespace }), object, options);
       return;
     }
-    const { [historyEndAnnotation]: _end, [historyGrantAnnotation]: _grant, ...others } = stored.metadata.annotations ?? {};
+    const { [historyEndAnnotation]: _end, [historyGrantAnnotation]: _grant, ...others } = existing.metadata.annotations ?? {};
     const metadata = {
-      ...stored.metadata,
-      labels: { ...stored.metadata.labels, ...labels },
+      ...existing.metadata,
+      labels: { ...existing.metadata.labels, ...labels },
       annotations: { ...others, ...annotations },
     };
     await this.#client.replace(toResourcePath(resources.rolloutHistories, { namespace, name }), { ...object, metadata }, options);

@@ -68,8 +68,8 @@ interface ParsedFlags {
 function selectSource(
   { usedBy, flag = "" }: Setting,
   { subcommand, flags, env }: { subcommand: Subcommand; flags: ParsedFlags["flags"]; env: Source["env"] },
-): { given: FlagValue; env: Source["env"] } {
-  return usedBy.includes(subcommand) ? { given: flags[flag], env } : { given: undefined, env: {} };
+): { flagValue: FlagValue; env: Source["env"] } {
+  return usedBy.includes(subcommand) ? { flagValue: flags[flag], env } : { flagValue: undefined, env: {} };
 }
 
 function readFlags(subcommand: Subcommand, args: readonly string[]): ParsedFlags {
@@ -128,12 +128,12 @@ function describeUnknownFlag(
 
 function readSetting(
   setting: Setting,
-  { given, env }: { given: FlagValue; env: Source["env"] },
+  { flagValue, env }: { flagValue: FlagValue; env: Source["env"] },
 ): { readonly value: unknown } | { readonly problem: SettingProblem } {
   const { flag, variable, placeholder, parse = String, isList = false, isSecret = false, fallback = "" } = setting;
-  if (placeholder === undefined) return { value: given === true ? fallback !== true : fallback };
-  const texts = given === undefined ? readVariable(setting, env) : Array.isArray(given) ? given : [given];
-  const source = given === undefined ? variable : `--${flag}`;
+  if (placeholder === undefined) return { value: flagValue === true ? fallback !== true : fallback };
+  const texts = flagValue === undefined ? readVariable(setting, env) : Array.isArray(flagValue) ? flagValue : [flagValue];
+  const source = flagValue === undefined ? variable : `--${flag}`;
   try {
     const values = texts.filter((it) => typeof it === "string").map((text) => readValue(text, { parse, source, isSecret }));
     return { value: isList ? values : (values.at(-1) ?? fallback) };

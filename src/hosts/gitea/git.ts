@@ -110,10 +110,10 @@ function createCommitApi(repository: GiteaRepository, cached: QueryCache): Commi
       }
     },
     // `head.sha` is the current tip of the branch, which may have commits that were never merged.
-    async correct(request, { sha, parents }, own) {
+    async correct(request, { sha, parents }, loadBranchCommits) {
       const { number, headSha: tip } = request.pullRequest;
       if (tip === sha || tip === parents[1]) return request;
-      const last = parents.length > 1 ? undefined : (await own(request)).at(-1)?.sha;
+      const last = parents.length > 1 ? undefined : (await loadBranchCommits(request)).at(-1)?.sha;
       const headSha = last ?? (await cached(`head ${number}`, () => fetchMergedHead(repository, number))) ?? sha;
       return { ...request, pullRequest: { ...request.pullRequest, headSha } };
     },

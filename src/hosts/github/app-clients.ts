@@ -24,7 +24,7 @@ export class AppClients implements GitHubClients {
   /** Repository → the lookup of its installation id; at most `limits.cachedInstallationsMax`. */
   readonly #installations = new Map<string, Promise<number>>();
   /** The repositories that have been looked up. Every client's token was created after those lookups. */
-  readonly #covered = new Map<string, true>();
+  readonly #lookedUp = new Map<string, true>();
   /** Installation → its client. */
   readonly #octokits = new Map<number, Promise<Octokit>>();
   readonly #options: AppClientsOptions;
@@ -84,9 +84,9 @@ export class AppClients implements GitHubClients {
   async #lookUp(repository: Repository, signal: AbortSignal): Promise<number> {
     const { id, hasSelection } = await this.findInstallation(repository, signal);
     const key = getRepositoryKey(repository);
-    if (hasSelection && !this.#covered.has(key)) this.#octokits.delete(id);
-    this.#covered.set(key, true);
-    evictOldest(this.#covered, limits.cachedInstallationsMax);
+    if (hasSelection && !this.#lookedUp.has(key)) this.#octokits.delete(id);
+    this.#lookedUp.set(key, true);
+    evictOldest(this.#lookedUp, limits.cachedInstallationsMax);
     return id;
   }
 

@@ -91,7 +91,7 @@ function createCheckRunMark(
           : { status: "completed" as const, conclusion: conclusions[state] }),
         ...(detailsUrl !== "" && { details_url: detailsUrl }),
         output: { title: write.description, summary: renderPage(write) },
-        headers: toPriorityHeaders(write.worth),
+        headers: toPriorityHeaders(write.priority),
       };
       if (isUpdated) {
         await github.octokit.rest.checks.update({ ...content, check_run_id: id });

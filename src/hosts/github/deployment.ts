@@ -130,8 +130,8 @@ function createDeploymentMark(params: DeploymentParams): CommitMark<GitHubReposi
       if (existingId === 0 && !isRunning(write) && write.hasRun !== true) return 0;
       const state = getState(write);
       const id = existingId === 0 ? await createDeployment(github, write, { ...params, rollout: getRollout(write) }) : existingId;
-      if (state === "success") await deactivatePrevious(github, { id, environment, key }, write.worth);
-      await addStatus(github, { id, state, description: write.description, links: getLinks(write) }, write.worth);
+      if (state === "success") await deactivatePrevious(github, { id, environment, key }, write.priority);
+      await addStatus(github, { id, state, description: write.description, links: getLinks(write) }, write.priority);
       return id;
     },
   };
@@ -238,14 +238,14 @@ async function fetchNewestStatus(github: GitHubContext, id: number) {
 /** Creates a deployment. First closes an earlier deployment of the same commit that is still in progress. */
 async function createDeployment(
   github: GitHubContext,
-  write: { sha: string; worth: WritePriority },
+  write: { sha: string; priority: WritePriority },
   params: DeploymentParams,
 ): Promise<number> {
   const { key, rollout, epoch } = params;
   const isEarlier = (payload: Payload) => payload.stream === key && payload.rollout !== rollout;
   const earlier = epoch > 0 ? await findDeployment(github, { sha: write.sha }, isEarlier) : null;
   if (earlier !== null && ((await fetchNewestStatus(github, earlier))?.state ?? "in_progress") === "in_progress")
-    await addStatus(github, { id: earlier, state: "inactive", description: "" }, write.worth);
+    await addStatus(github, { id: earlier, state: "inactive", description: "" }, write.priority);
   const { production, transient } = params.config;
   const { data } = await github.octokit.rest.repos.createDeployment({
     ...getRepoParams(github),
@@ -257,7 +257,7 @@ async function createDeployment(
     ...(production !== null && { production_environment: production }),
     ...(transient && { transient_environment: true }),
     payload: { stream: key, rollout },
-    headers: toPriorityHeaders(write.worth),
+    headers: toPriorityHeaders(write.priority),
   });
   if (!("id" in data)) throw new Error("GitHub returned a deployment without an ID");
   return data.id;

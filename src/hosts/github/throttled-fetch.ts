@@ -61,7 +61,7 @@ export function createThrottledFetch({ clock, fetch, throttle, limitScope = "own
   const queryQueue = new SpacedQueue({ clock, gapMs: throttle.queryGapMs });
   const routineQueue = new SpacedQueue({ clock, gapMs: routineGapFactor * throttle.queryGapMs });
   const fetchWithTimeout = withFetchTimeout(fetch, { clock, afterMs: limits.gitHubRequestMs });
-  const timed: Fetch = async (input, init) => {
+  const fetchAndObserve: Fetch = async (input, init) => {
     const response = await fetchWithTimeout(input, init);
     onResponse?.(response);
     return response;
@@ -70,9 +70,9 @@ export function createThrottledFetch({ clock, fetch, throttle, limitScope = "own
     const url = getRequestUrl(input);
     const headers = new Headers(init.headers);
     const requested = getRateLimitKey(url, headers);
-    if (requested === null) return await timed(input, init);
-    const account = limitScope === "owner" ? requested : { ...requested, owner: "this token" };
-    const { owner, resource } = account;
+    if (requested === null) return await fetchAndObserve(input, init);
+    const limitKey = limitScope === "owner" ? requested : { ...requested, owner: "this token" };
+    const { owner, resource } = limitKey;
     const isGraphql = resource === "graphql";
     const priority = (headers.get(priorityHeader) ?? "outcome") as WritePriority;
     const isRoutine = headers.has(routineHeader);
@@ -84,12 +84,12 @@ export function createThrottledFetch({ clock, fetch, throttle, limitScope = "own
     const isQuery = isGraphql || historyQueryPath.test(url);
     const signal = init.signal ?? new AbortController().signal;
     const send = async () => {
-      const rejection = rates.check({ ...account, isQuery, isRoutine }, clock.now()) ?? checkBudget();
+      const rejection = rates.check({ ...limitKey, isQuery, isRoutine }, clock.now()) ?? checkBudget();
       if (rejection !== null) return rejection;
       if (isWrite) budget.spend(owner, clock.now());
-      const response = await timed(input, request);
+      const response = await fetchAndObserve(input, request);
       const result = await readRateLimitStatus(response, resource);
-      rates.update({ ...account, isRoutine }, { ...result, headers: response.headers }, clock.now());
+      rates.update({ ...limitKey, isRoutine }, { ...result, headers: response.headers }, clock.now());
       return response;
     };
     // GitHub counts requests per minute separately for REST and GraphQL.

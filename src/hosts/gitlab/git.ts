@@ -79,14 +79,15 @@ function createCommitApi(project: GitLabProject): CommitApi {
           ? { ...it, parents: ["", ""] }
           : it;
     },
-    async findPullRequests({ sha }, own) {
+    async findPullRequests({ sha }, loadBranchCommits) {
       const found: MergedRequest[] = [];
       for await (const it of listMergeRequests(project, encodePath`/repository/commits/${sha}/merge_requests`)) {
         if (it.state !== "merged" || it.target_project_id !== id) continue;
         const request = toMergedRequest(it, getLandedCommit(it) ?? sha);
         // After an automatic rebase, no field names the commit that landed. It is the commit that GitLab associates with the
         // merge request, but that is not among the request's own commits.
-        const commits = it.merge_commit_sha === null && request.pullRequest.mergeCommit !== sha ? await own(request) : [];
+        const commits =
+          it.merge_commit_sha === null && request.pullRequest.mergeCommit !== sha ? await loadBranchCommits(request) : [];
         const hasLanded =
           commits.length > 0 && commits.length < branchCommitsMax && commits.every((commit) => commit.sha !== sha);
         found.push(hasLanded ? toMergedRequest(it, sha) : request);

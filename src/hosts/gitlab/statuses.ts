@@ -65,7 +65,7 @@ async function listNewestJobs({ api, root }: GitLabProject, sha: string, query: 
 function refineError(error: unknown): unknown {
   if (isResponseError(error, 404, /Commit Not Found/i)) return error.withMeaning("unknownCommit");
   if (isResponseError(error, 400, /^\{|Validation failed|taken/)) return error;
-  return isResponseError(error, 409) || isResponseError(error, 400) ? error.withMeaning("passing") : error;
+  return isResponseError(error, 409) || isResponseError(error, 400) ? error.withMeaning("transient") : error;
 }
 
 function toStatus({ name, status, description, target_url }: Job): HostStatus {

@@ -14,7 +14,7 @@ export interface CommitApi {
   get(sha: string): Promise<HostCommit>;
   /** The commits of a merged pull request's branch, newest first. */
   listBranchCommits(number: number): AsyncIterable<HostCommit>;
-  findPullRequests(commit: HostCommit, own: BranchCommitsLoader): Promise<readonly MergedRequest[]>;
+  findPullRequests(commit: HostCommit, loadBranchCommits: BranchCommitsLoader): Promise<readonly MergedRequest[]>;
   /** True if `findPullRequests` returns only one of the pull requests that end with a commit. */
   readonly hidesPromotions: boolean;
   /** The closed pull requests, most recently updated first. `request` is null if it was not merged. */
@@ -24,7 +24,7 @@ export interface CommitApi {
   /** Only for a host whose rebase rewrites the branch itself: the pull requests that were merged into `branch`, newest first. */
   listMergedInto?(branch: string): AsyncIterable<MergedRequest>;
   /** Corrects a pull request that ended with `commit`. */
-  correct?(request: MergedRequest, commit: HostCommit, own: BranchCommitsLoader): Promise<MergedRequest>;
+  correct?(request: MergedRequest, commit: HostCommit, loadBranchCommits: BranchCommitsLoader): Promise<MergedRequest>;
 }
 
 export interface RecentPullRequest {
@@ -51,7 +51,7 @@ export const noCache: QueryCache = (_key, load) => load();
 export function createCommitReader(host: CommitApi, cached: QueryCache): Pick<HostGit, "range" | "describe"> {
   const listed = new Map<string, HostCommit>();
   const branchShas = new Set<string>();
-  const own: BranchCommitsLoader = async ({ pullRequest: { number } }) => {
+  const loadBranchCommits: BranchCommitsLoader = async ({ pullRequest: { number } }) => {
     const commits = await cached(`own ${number}`, () =>
       takeFirst(host.listBranchCommits(number), branchCommitsMax).catch(nullIfMissing),
     );
@@ -61,7 +61,7 @@ export function createCommitReader(host: CommitApi, cached: QueryCache): Pick<Ho
     return (commits ?? []).map(({ sha, parents, message }) => ({ sha, parents, message })).reverse();
   };
   let firstPage: Promise<readonly RecentPullRequest[]> | undefined;
-  const newest = () => (firstPage ??= takeFirst(host.listRecent(), host.pageSize));
+  const loadFirstPage = () => (firstPage ??= takeFirst(host.listRecent(), host.pageSize));
   return {
     async range(base, head) {
       const range = await cached(`range ${base} ${head}`, () => takeFirst(host.list(base, head), limits.rangeCommitsMax));
@@ -75,10 +75,17 @@ export function createCommitReader(host: CommitApi, cached: QueryCache): Pick<Ho
         if (commit !== null) commits.set(commit.sha, commit);
       }
       if (commits.size === 0) return [];
-      const isClosed = nodes.every((it) => branchShas.has(it.sha));
-      const requests = await findRequestsByCommit([...commits.values()], { host, cached, own, newest, branch, isClosed });
-      const branchCommits = await addRebasedCommits(requests, commits, own);
-      await addRebasedStacks(requests, branchCommits, { host, cached, own });
+      const isMergedBranch = nodes.every((it) => branchShas.has(it.sha));
+      const requests = await findRequestsByCommit([...commits.values()], {
+        host,
+        cached,
+        loadBranchCommits,
+        loadFirstPage,
+        branch,
+        isMergedBranch,
+      });
+      const branchCommits = await addRebasedCommits(requests, commits, loadBranchCommits);
+      await addRebasedStacks(requests, branchCommits, { host, cached, loadBranchCommits });
       const candidates = [...commits.values()].map((it) => ({ ...it, requests: requests.get(it.sha) ?? [] }));
       return assignPullRequests(candidates, branch).map((it) => {
         const ownCommits = it.pullRequest?.mergeCommit === it.sha ? branchCommits.get(it.pullRequest.number) : undefined;
@@ -91,11 +98,11 @@ export function createCommitReader(host: CommitApi, cached: QueryCache): Pick<Ho
 interface LookupContext {
   readonly host: CommitApi;
   readonly cached: QueryCache;
-  readonly own: BranchCommitsLoader;
-  readonly newest: () => Promise<readonly RecentPullRequest[]>;
+  readonly loadBranchCommits: BranchCommitsLoader;
+  readonly loadFirstPage: () => Promise<readonly RecentPullRequest[]>;
   readonly branch: string;
   /** True for the commits of a merged branch, which get no further pull requests. */
-  readonly isClosed: boolean;
+  readonly isMergedBranch: boolean;
 }
 
 /**
@@ -106,13 +113,13 @@ async function findRequestsByCommit(
   commits: readonly HostCommit[],
   context: LookupContext,
 ): Promise<Map<string, MergedRequest[]>> {
-  const { host, own, newest, branch } = context;
+  const { host, loadBranchCommits, loadFirstPage, branch } = context;
   const isLong = commits.length > singleLookupsMax;
   // A promotion can still add to a commit's pull requests, but not once the commit is on the queried branch.
-  const cached = isLong || context.isClosed ? context.cached : noCache;
+  const cached = isLong || context.isMergedBranch ? context.cached : noCache;
   const { recent, isComplete } = isLong
     ? await loadRecentCached(commits, context)
-    : { recent: host.hidesPromotions ? await newest() : [], isComplete: false };
+    : { recent: host.hidesPromotions ? await loadFirstPage() : [], isComplete: false };
   const shas = new Set(commits.map((it) => it.sha));
   const byLastCommit = Map.groupBy(
     recent.flatMap((it) => it.request ?? []),
@@ -126,10 +133,10 @@ async function findRequestsByCommit(
   for (const commit of commits) {
     const found = byLastCommit.get(commit.sha) ?? [];
     if (!isComplete || (isInconclusive && found.every(isPromotion)))
-      found.push(...(await cached(`requests ${branch} ${commit.sha}`, () => host.findPullRequests(commit, own))));
+      found.push(...(await cached(`requests ${branch} ${commit.sha}`, () => host.findPullRequests(commit, loadBranchCommits))));
     const corrected: MergedRequest[] = [];
     for (const it of new Map(found.map((it) => [it.pullRequest.number, it])).values())
-      corrected.push((await host.correct?.(it, commit, own)) ?? it);
+      corrected.push((await host.correct?.(it, commit, loadBranchCommits)) ?? it);
     requests.set(commit.sha, corrected);
   }
   return requests;
@@ -138,14 +145,14 @@ async function findRequestsByCommit(
 /** A cached list does not have the pull requests that were updated since. Those are on the first page of the current list. */
 async function loadRecentCached(
   commits: readonly HostCommit[],
-  { host, cached, newest, branch }: LookupContext,
+  { host, cached, loadFirstPage, branch }: LookupContext,
 ): ReturnType<typeof loadRecent> {
   let isCached = true;
   const found = await cached(`recent ${branch} ${commits[0]?.sha} ${commits.at(-1)?.sha}`, () => {
     isCached = false;
     return loadRecent(commits, host);
   });
-  return isCached ? { ...found, recent: [...found.recent, ...(await newest())] } : found;
+  return isCached ? { ...found, recent: [...found.recent, ...(await loadFirstPage())] } : found;
 }
 
 /** `isComplete`: the list has every pull request that was merged since the oldest of the commits was made. */
@@ -172,7 +179,7 @@ async function loadRecent(
 async function addRebasedCommits(
   requests: Map<string, MergedRequest[]>,
   commits: ReadonlyMap<string, HostCommit>,
-  own: BranchCommitsLoader,
+  loadBranchCommits: BranchCommitsLoader,
 ): Promise<ReadonlyMap<number, readonly ListedCommit[]>> {
   const branchCommits = new Map<number, readonly ListedCommit[]>();
   const getRequestsEndingAt = (sha = "") => (requests.get(sha) ?? []).filter((it) => it.pullRequest.mergeCommit === sha);
@@ -182,7 +189,7 @@ async function addRebasedCommits(
       const isOneCommit = headSha === last.sha && getRequestsEndingAt(last.parents[0]).some((it) => it.target === request.target);
       // A fast-forward can end with a merge commit too.
       if (isOneCommit || (last.parents.length > 1 && headSha !== last.sha)) continue;
-      const ownCommits = await own(request);
+      const ownCommits = await loadBranchCommits(request);
       branchCommits.set(number, ownCommits);
       for (const sha of findRebasedCommits(ownCommits, last, commits)) requests.get(sha)?.unshift(request);
     }
@@ -197,33 +204,33 @@ async function addRebasedCommits(
 async function addRebasedStacks(
   requests: Map<string, MergedRequest[]>,
   branchCommits: ReadonlyMap<number, readonly ListedCommit[]>,
-  { host, cached, own }: Pick<LookupContext, "host" | "cached" | "own">,
+  { host, cached, loadBranchCommits }: Pick<LookupContext, "host" | "cached" | "own">,
 ): Promise<void> {
   for (const [number, commits] of branchCommits) {
     const found = commits.map(({ sha }) => requests.get(sha) ?? []);
-    const isAlone = found.every((it) => it.length > 0 && it.every(({ pullRequest }) => pullRequest.number === number));
+    const hasNoOtherRequests = found.every((it) => it.length > 0 && it.every(({ pullRequest }) => pullRequest.number === number));
     const source = found[0]?.[0]?.source;
-    if (host.listMergedInto === undefined || source === undefined || commits.length < 2 || !isAlone) continue;
+    if (host.listMergedInto === undefined || source === undefined || commits.length < 2 || !hasNoOtherRequests) continue;
     const merged = host.listMergedInto(source);
-    for (const upper of await cached(`merged into ${number}`, () => takeFirst(merged, stackedMax))) {
-      const { mergeCommit } = upper.pullRequest;
+    for (const stacked of await cached(`merged into ${number}`, () => takeFirst(merged, stackedMax))) {
+      const { mergeCommit } = stacked.pullRequest;
       const landed = await cached(`commit ${mergeCommit}`, () => host.get(mergeCommit)).catch(nullIfMissing);
-      const subjects = new Set([...(landed === null ? [] : [landed]), ...(await own(upper))].map(getSubject));
+      const subjects = new Set([...(landed === null ? [] : [landed]), ...(await loadBranchCommits(stacked))].map(getSubject));
       const copies = commits.filter((it) => subjects.has(getSubject(it))).map((it) => it.sha);
-      const pullRequest = { ...upper.pullRequest, mergeCommit: copies.at(-1) ?? "" };
-      for (const sha of copies) requests.get(sha)?.unshift({ ...upper, pullRequest });
+      const pullRequest = { ...stacked.pullRequest, mergeCommit: copies.at(-1) ?? "" };
+      for (const sha of copies) requests.get(sha)?.unshift({ ...stacked, pullRequest });
     }
   }
 }
 
-/** The commits before `last` that a rebase or a fast-forward created from `own`. None after a squash. */
+/** The commits before `last` that a rebase or a fast-forward created from `branchCommits`. None after a squash. */
 function findRebasedCommits(
-  own: readonly ListedCommit[],
+  branchCommits: readonly ListedCommit[],
   last: HostCommit,
   commits: ReadonlyMap<string, HostCommit>,
 ): readonly string[] {
-  if (own.at(-1)?.sha === last.sha) return own.slice(0, -1).map((it) => it.sha);
-  const originals = own
+  if (branchCommits.at(-1)?.sha === last.sha) return branchCommits.slice(0, -1).map((it) => it.sha);
+  const originals = branchCommits
     .filter((it) => it.parents.length < 2)
     .map(getSubject)
     .reverse();

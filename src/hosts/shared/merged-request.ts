@@ -17,8 +17,8 @@ type Candidate = Omit<FoundCommit, "pullRequest"> & { readonly requests: readonl
  * pull request qualifies if it ends with one of the commits, or if its target is the branch that Fleet follows. The first one
  * merged wins. A later one that ends with this same commit is a promotion, if its target leads to that branch.
  */
-export function assignPullRequests(given: readonly Candidate[], branch: string): readonly FoundCommit[] {
-  const commits = assignMergedCommits(given);
+export function assignPullRequests(candidates: readonly Candidate[], branch: string): readonly FoundCommit[] {
+  const commits = assignMergedCommits(candidates);
   const shas = new Set(commits.map((it) => it.sha));
   const all = commits.flatMap((it) => it.requests);
   const targets = new Set(all.map((it) => it.target));
@@ -56,9 +56,9 @@ function isForwardedElsewhere({ source, target, pullRequest }: MergedRequest, br
 }
 
 /** A host may return a pull request only for its merge commit. The merged commits belong to it too. */
-function assignMergedCommits(given: readonly Candidate[]): readonly Candidate[] {
-  const commits = new Map(given.map((it) => [it.sha, { ...it, requests: [...it.requests] }]));
-  for (const merge of given) {
+function assignMergedCommits(candidates: readonly Candidate[]): readonly Candidate[] {
+  const commits = new Map(candidates.map((it) => [it.sha, { ...it, requests: [...it.requests] }]));
+  for (const merge of candidates) {
     const endingHere = merge.requests.filter((it) => it.pullRequest.mergeCommit === merge.sha);
     if (merge.parents.length < 2 || endingHere.length === 0) continue;
     for (const sha of listMergedCommits(merge, commits)) commits.get(sha)?.requests.unshift(...endingHere);

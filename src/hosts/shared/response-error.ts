@@ -1,10 +1,10 @@
 /**
  * The meaning of a response, if its status is not enough:
  * - unknownCommit: the commit is not in the repository.
- * - passing: a transient error. Nothing was written, and a retry may work.
- * - foreign: the response is not from this kind of host.
+ * - transient: a temporary error. Nothing was written, and a retry may work.
+ * - wrongServer: the response is not from this kind of host.
  */
-type Meaning = "unknownCommit" | "passing" | "foreign";
+type Meaning = "unknownCommit" | "transient" | "wrongServer";
 
 /** An error response or an unexpected response. `message` is the host's own text, as one short line. */
 export class HostResponseError extends Error {

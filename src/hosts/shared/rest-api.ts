@@ -46,7 +46,7 @@ export class RestApi {
     const response = await this.#get(path, {}, { accept: "text/plain", "accept-encoding": "identity" });
     if (!response.ok) await this.#json(response);
     const text = await response.text();
-    if (!isExpected(text)) throw new HostResponseError(response, "unexpected response body", "foreign");
+    if (!isExpected(text)) throw new HostResponseError(response, "unexpected response body", "wrongServer");
     return text;
   }
 
@@ -77,7 +77,7 @@ export class RestApi {
       // The next try looks up the repository's new name.
       cache.clear();
       await response.body?.cancel();
-      throw new HostResponseError(response, "the repository has moved, or a proxy does not accept write requests", "passing");
+      throw new HostResponseError(response, "the repository has moved, or a proxy does not accept write requests", "transient");
     }
     const { id } = ((await this.#json(response)) ?? {}) as { id?: unknown };
     if (typeof id !== "number") throw new Error("the response to a write request has no ID");
@@ -99,7 +99,7 @@ export class RestApi {
     await response.body?.cancel();
     const to = URL.parse(response.headers.get("location") ?? "", url.href);
     if (to?.href.startsWith(`${apiUrl}/`) === true) return await this.#send(to.href, { headers });
-    throw new HostResponseError(response, `a redirect to ${to?.origin ?? "another URL"}, which is not followed`, "foreign");
+    throw new HostResponseError(response, `a redirect to ${to?.origin ?? "another URL"}, which is not followed`, "wrongServer");
   }
 
   async #send(
@@ -124,14 +124,14 @@ export class RestApi {
     const parsed = schema.safeParse(await this.#json(response));
     if (parsed.success) return parsed.data;
     const field = parsed.error.issues[0]?.path.join(".") ?? "";
-    throw new HostResponseError(response, field === "" ? "unexpected JSON" : `JSON without a valid ${field}`, "foreign");
+    throw new HostResponseError(response, field === "" ? "unexpected JSON" : `JSON without a valid ${field}`, "wrongServer");
   }
 
   /** The body of a success; null if it is not JSON. */
   async #json(response: Response): Promise<unknown> {
     const body = parseJson(await response.text());
     if (response.ok) return body;
-    if (body === null) throw new HostResponseError(response, "a page that is not JSON", "foreign");
+    if (body === null) throw new HostResponseError(response, "a page that is not JSON", "wrongServer");
     const { message, error_description, error } = body as Readonly<Record<string, unknown>>;
     const detail = message ?? error_description ?? error ?? "";
     const text = typeof detail === "string" ? detail : JSON.stringify(detail);

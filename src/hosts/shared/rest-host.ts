@@ -86,12 +86,12 @@ function classifyResponse(
   const reason = `${title} ${status}: ${message}`;
   if (meaning === "unknownCommit")
     return { kind: "refused", status: 422, only: "unknownCommit", reason: `${title} cannot find the commit` };
-  if (meaning === "passing" || status === 408) return { kind: "lost", mayHaveArrived: false, settledMs: now, reason };
+  if (meaning === "transient" || status === 408) return { kind: "lost", mayHaveArrived: false, settledMs: now, reason };
   if (status >= 500) return { kind: "lost", mayHaveArrived: true, settledMs: now + adapter.settleMs, reason };
   if (status === 429)
     return { kind: "limited", untilMs: parseRetryAfter(headers.get("retry-after") ?? "", now) || now + rateLimitPauseMs, reason };
   const serverHint = `that ${urls.webUrl} is a ${title} server`;
-  if (meaning === "foreign") {
+  if (meaning === "wrongServer") {
     const explanation = `The server returned ${status}: ${message}. Check ${serverHint}, and that no login page or proxy is in front of its API`;
     // An ingress can return 404 while the server restarts.
     if (status === 404) return { kind: "lost", mayHaveArrived: false, settledMs: now, reason: explanation };

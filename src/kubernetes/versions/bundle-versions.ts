@@ -99,27 +99,27 @@ function readVariants(spec: RawObject, resources: readonly unknown[], name: stri
   const [files, targets] = [new BundleFiles(resources), toArray(spec["targets"])];
   const dedupe = (all: readonly RawObject[]) => [...new Map(all.map((it) => [computeVariant(it), it]))].slice(0, variantsMax);
   // Most targets are equal, and merging each one would process the Bundle's options again.
-  const variants = dedupe(dedupe([{}, ...targets.map(toObject)]).map(([, target]) => mergeTargetOptions(spec, target)));
+  const variantOptions = dedupe(dedupe([{}, ...targets.map(toObject)]).map(([, target]) => mergeTargetOptions(spec, target)));
   const isOverridden = hasHelmValues(spec);
-  const readers = variants.map(([key, { helm, kustomize, yaml }]): Variant => ({
+  const variants = variantOptions.map(([key, { helm, kustomize, yaml }]): Variant => ({
     key,
     chart: findChartFolder(toObject(helm), files),
     folder: joinPath(toObject(kustomize)["dir"]),
     overlays: toArray(toObject(yaml)["overlays"]).map(toName),
   }));
-  const read = readers.map((it) => ({ key: it.key, ...readVariantVersions(it, { files, isOverridden, name }) }));
-  const isChartMissing = ({ repo, chart }: RawObject, index: number) => Boolean(repo || chart) && readers[index]?.chart === null;
+  const read = variants.map((it) => ({ key: it.key, ...readVariantVersions(it, { files, isOverridden, name }) }));
+  const isChartMissing = ({ repo, chart }: RawObject, index: number) => Boolean(repo || chart) && variants[index]?.chart === null;
   const isAllRead =
-    variants.length < variantsMax && !variants.some(([, it], index) => isChartMissing(toObject(it["helm"]), index));
+    variantOptions.length < variantsMax && !variantOptions.some(([, it], index) => isChartMissing(toObject(it["helm"]), index));
   return {
     versions: read.map((it) => [it.key, it.versions] as const),
     jobImages: findJobOnlyImages(read.flatMap((it) => it.containers)),
     ownFiles: isAllRead ? emptyOnError(() => [hashOwnFiles(new BundleFiles(resources))])[0] : undefined,
     below: name === "" ? [] : listSubfolders(files).map((it) => computeBundleName(name, it)),
-    taggedImage: isAllRead && readGitValuesScope(spec) && emptyOnError(() => [findSharedTaggedImage(readers, files)])[0],
+    taggedImage: isAllRead && readGitValuesScope(spec) && emptyOnError(() => [findSharedTaggedImage(variants, files)])[0],
     isConfiguration: isAllRead && emptyOnError(() => [isOnlyConfiguration(files)])[0],
     // Use a new BundleFiles, because reading the versions may have exhausted the work budget.
-    digests: emptyOnError(() => computeVariantDigests(readers, new BundleFiles(resources))),
+    digests: emptyOnError(() => computeVariantDigests(variants, new BundleFiles(resources))),
   };
 }
 
@@ -182,17 +182,17 @@ function readVariantVersions(
     if (files.has(joinPath(folder, "kustomization.yaml"))) return applyKustomization(folder, chartContainers ?? [], files);
     return chartContainers ?? readPlainContainers(files, overlays);
   };
-  const inFolder = emptyOnError(() => (chart === null ? [] : readDeclaredCharts(chart, files)));
+  const declaredCharts = emptyOnError(() => (chart === null ? [] : readDeclaredCharts(chart, files)));
   const found = emptyOnError(readContainers);
-  const objects = found
+  const chartObjects = found
     .filter((it) => it.isChart)
     .map(({ image: { name, tag } }) => ({ name, version: isExactVersion(tag) ? tag : "" }));
   const versions = normalizeVersions([
-    ...[...inFolder, ...objects].flatMap(toChartVersion),
+    ...[...declaredCharts, ...chartObjects].flatMap(toChartVersion),
     ...found.flatMap((it) => (it.isChart !== true && it.image.name !== "" && toImageVersion(it.image)) || []),
   ]);
   // If a chart's version is unknown, the version of a helper image would be mistaken for the app's.
-  const areChartsKnown = [...inFolder, ...objects].every((it) => it.version !== "");
+  const areChartsKnown = [...declaredCharts, ...chartObjects].every((it) => it.version !== "");
   return { versions: areChartsKnown ? versions : filterByAppName(source.name, versions), containers: found };
 }
 

@@ -117,9 +117,9 @@ function evaluatePipeline(pipeline: string, read: TermReader): string | null {
   let value: unknown;
   for (const [index, command] of pipeline.split("|").entries()) {
     const [name = "", ...terms] = command.trim().split(/\s+/);
-    const given = [...terms.map(read), ...(index === 0 ? [] : [value])];
-    if (name === "default" && given.length === 2) value = given[1] === "" ? given[0] : given[1];
-    else if ((name === "quote" || name === "toString") && given.length === 1) value = given[0];
+    const args = [...terms.map(read), ...(index === 0 ? [] : [value])];
+    if (name === "default" && args.length === 2) value = args[1] === "" ? args[0] : args[1];
+    else if ((name === "quote" || name === "toString") && args.length === 1) value = args[0];
     else if (index === 0 && terms.length === 0) value = read(name);
     else return null;
   }

@@ -6,28 +6,31 @@ import { type Container, parseContainers, applyContainerPatch } from "./containe
 const foldersMax = 100;
 
 /**
- * The containers that kustomize builds from a folder, and from a chart's containers (`given`). Throws if the result is not
- * certain.
+ * The containers that kustomize builds from a folder, and from a chart's containers. Throws if the result is not certain.
  */
-export function applyKustomization(folder: string, given: readonly Container[], files: BundleFiles): readonly Container[] {
+export function applyKustomization(
+  folder: string,
+  chartContainers: readonly Container[],
+  files: BundleFiles,
+): readonly Container[] {
   let foldersLeft = foldersMax;
-  const build = (at: string, before: readonly Container[]): readonly Container[] => {
+  const build = (current: string, before: readonly Container[]): readonly Container[] => {
     if ((foldersLeft -= 1) < 0) throw new Error("the kustomization has too many folders");
-    const name = findKustomization(at, files);
+    const name = findKustomization(current, files);
     // A remote base is not in the Bundle.
     if (name === undefined) return before;
     const kustomization = files.readObject(name);
-    const paths = (field: string) => toArray(kustomization[field]).map((it) => joinPath(at, it));
+    const paths = (field: string) => toArray(kustomization[field]).map((it) => joinPath(current, it));
     const own = [...paths("resources"), ...paths("bases")].flatMap((it) =>
       files.has(it) ? parseContainers(files.readText(it), files) : build(it, []),
     );
     const gathered = paths("components").reduce((all, it) => build(it, all), [...before, ...own] as readonly Container[]);
-    const changed = readPatches(kustomization, at, files).reduce((all, it) => applyContainerPatch(all, it, files), gathered);
+    const changed = readPatches(kustomization, current, files).reduce((all, it) => applyContainerPatch(all, it, files), gathered);
     const images = toArray(kustomization["images"]).map(toObject);
     files.spend(changed.length * (1 + images.length / 10));
     return images.reduce(applyImageOverride, changed);
   };
-  return build(folder, given);
+  return build(folder, chartContainers);
 }
 
 export function findKustomization(folder: string, files: BundleFiles): string | undefined {
