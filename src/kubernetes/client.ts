@@ -1,25 +1,29 @@
-import type { Readable } from "node:stream";
 import { type Dispatcher, request } from "undici";
 import { parseJsonOrText } from "../core/fleet/raw-value.ts";
-import { limits } from "../core/limits.ts";
 import type { Clock } from "../clock/clock.ts";
 import { checkContentEncoding } from "../http/content-encoding.ts";
 import type { Authorization, KubernetesCredentials } from "./credentials.ts";
 import { Deadline } from "../clock/deadline.ts";
 import { KubernetesError } from "./kubernetes-error.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
-import { LineDecoder } from "./line-decoder.ts";
-import { ListDecoder } from "./list-decoder.ts";
 import { createStatusError } from "./status-error.ts";
-import { TimeSlice } from "./time-slice.ts";
+import {
+  type ListHandlers,
+  type ListPage,
+  type WatchHandlers,
+  newInvalidResponseError,
+  parseResponseObject,
+  readListPage,
+  readResponseText,
+  readWatchEvents,
+} from "./api-response.ts";
+
+export { type ListPage } from "./api-response.ts"; // MOVED
 
 /** The timeout for a read or write of one object. The API server itself ends a request after 60 s. */
 const kubernetesRequestMs = 10_000;
 /** The timeout for one page of a list, even if data is still arriving. */
 const kubernetesPageMs = 60_000;
-/** The size limit for a response that is read as a whole. */
-const responseBytesMax = 16_777_216;
-
 export type KubernetesQuery = Readonly<Record<string, string | number | boolean>>;
 
 export interface RequestOptions {
@@ -31,28 +35,11 @@ export interface RequestOptions {
   readonly isMetadataOnly?: boolean;
 }
 
-export interface ListOptions extends RequestOptions {
-  /** Called with each object as soon as it is decoded. The object is not kept. */
-  readonly onItem: (object: unknown) => void;
-  /** Called for each object that is skipped because it exceeds `limits.kubernetesObjectBytesMax`. */
-  readonly onOversized?: () => void;
-}
+export type ListOptions = RequestOptions & ListHandlers;
 
-/** The fields of a list page, other than its items. */
-export interface ListPage {
-  readonly resourceVersion: string;
-  /** "" on the last page. */
-  readonly continueToken: string;
-}
-
-export interface WatchOptions {
+export interface WatchOptions extends WatchHandlers {
   readonly signal: AbortSignal;
   readonly query?: KubernetesQuery;
-  /** Each event as it is decoded; `object` is a KubernetesObject, or a Status if `type` is ERROR. */
-  readonly onEvent: (type: string, object: unknown) => void;
-  readonly onOversized: () => void;
-  /** Called when the response headers or any data arrive, which shows that the connection is alive. */
-  readonly onAlive: () => void;
 }
 
 interface ApiRequest extends RequestOptions {
@@ -71,7 +58,6 @@ type ApiResponse = Dispatcher.ResponseData;
  * this option per request, although its types omit it.
  */
 const protocol = { allowH2: false };
-const getMetadataAcceptHeader = (kind: string) => `application/json;as=${kind};g=meta.k8s.io;v=v1, application/json`;
 
 /**
  * An HTTP and JSON client for one API server. Every call ends with a response, an abort or a timeout. Every failure is a
@@ -116,45 +102,24 @@ export class KubernetesClient {
   ): Promise<void> {
     const { preconditions, ...rest } = options;
     const body = preconditions === undefined ? {} : { body: { kind: "DeleteOptions", apiVersion: "v1", preconditions } };
-    await this.#call({ ...rest, ...body, method: "DELETE", path }, ({ body }) => readText(body));
+    await this.#call({ ...rest, ...body, method: "DELETE", path }, ({ body }) => readResponseText(body));
   }
 
   /** One page of a list (`limit`, `continue` and selectors go in `query`), object by object. */
-  list(path: string, { onItem, onOversized = () => {}, ...options }: ListOptions): Promise<ListPage> {
+  list(path: string, options: ListOptions): Promise<ListPage> {
     const call: ApiRequest = { timeoutMs: kubernetesPageMs, ...options, method: "GET", path, isList: true };
-    return this.#call(call, async ({ body }) => {
-      const itemBytesMax = limits.kubernetesObjectBytesMax;
-      const decoder = new ListDecoder({ itemBytesMax, onItem: (json) => onItem(parseObject(json)), onOversized });
-      const timeSlice = new TimeSlice();
-      for await (const chunk of body as AsyncIterable<Buffer>) {
-        decoder.push(chunk);
-        await timeSlice.yieldIfExpired();
-      }
-      return finishListPage(decoder);
-    });
+    return this.#call(call, ({ body }) => readListPage(body, options));
   }
 
   /**
    * Opens a watch and reports its events. Resolves when the server ends it. There is no timeout: the caller uses `onAlive` to
    * detect a dead connection.
    */
-  watch(path: string, { onEvent, onOversized, onAlive, ...options }: WatchOptions): Promise<void> {
+  watch(path: string, options: WatchOptions): Promise<void> {
     const query = { ...options.query, watch: true };
-    return this.#call({ ...options, query, method: "GET", path, timeoutMs: Infinity }, async ({ body }) => {
-      onAlive();
-      const onLine = (line: string) => {
-        const { type, object } = parseObject(line) as { type?: unknown; object?: unknown };
-        if (typeof type !== "string") throw newInvalidResponseError("a watch event has no type");
-        onEvent(type, object);
-      };
-      const timeSlice = new TimeSlice();
-      const decoder = new LineDecoder({ lineBytesMax: limits.kubernetesObjectBytesMax, onLine, onOversized });
-      for await (const chunk of body as AsyncIterable<Buffer>) {
-        onAlive();
-        decoder.push(chunk);
-        await timeSlice.yieldIfExpired();
-      }
-    });
+    return this.#call({ ...options, query, method: "GET", path, timeoutMs: Infinity }, ({ body }) =>
+      readWatchEvents(body, options),
+    );
   }
 
   close(): Promise<void> {
@@ -162,7 +127,7 @@ export class KubernetesClient {
   }
 
   #requestObject(call: ApiRequest): Promise<KubernetesObject> {
-    return this.#call(call, async ({ body }) => parseObject(await readText(body)) as KubernetesObject);
+    return this.#call(call, async ({ body }) => parseResponseObject(await readResponseText(body)) as KubernetesObject);
   }
 
   /** Sends the request and passes a 2xx response to `read`. Any other status or error becomes a KubernetesError. */
@@ -195,10 +160,7 @@ export class KubernetesClient {
       dispatcher,
       signal,
       headers: {
-        accept:
-          call.isMetadataOnly === true
-            ? getMetadataAcceptHeader(call.isList === true ? "PartialObjectMetadataList" : "PartialObjectMetadata")
-            : "application/json",
+        accept: getAcceptHeader(call),
         "accept-encoding": "identity",
         "user-agent": "signalman",
         ...(body === undefined ? {} : { "content-type": contentType }),
@@ -213,7 +175,7 @@ export class KubernetesClient {
 
   async #toStatusError({ statusCode, headers, body }: ApiResponse, unreadable: string | null): Promise<KubernetesError> {
     if (statusCode === 401) this.#credentials.invalidate();
-    const text = unreadable ?? (await readText(body));
+    const text = unreadable ?? (await readResponseText(body));
     const retryAfter = headers["retry-after"];
     return createStatusError({
       status: statusCode,
@@ -236,46 +198,18 @@ export class KubernetesClient {
   }
 }
 
+function getAcceptHeader({ isMetadataOnly, isList }: ApiRequest): string {
+  if (isMetadataOnly !== true) return "application/json";
+  const kind = isList === true ? "PartialObjectMetadataList" : "PartialObjectMetadata";
+  return `application/json;as=${kind};g=meta.k8s.io;v=v1, application/json`;
+}
+
 /** Discards a compressed body, and returns why; null for a plain one. The body of a watch would never end by itself. */
 function dropIfEncoded({ statusCode: status, headers, body }: ApiResponse, { method, path }: ApiRequest): string | null {
   const problem = checkContentEncoding({ status, headers }, { sender: "the API server", offered: "identity" });
   if (problem === null) return null;
   body.on("error", () => {}).destroy();
   return `${method} ${path}: ${problem}`;
-}
-
-async function readText(body: Readable): Promise<string> {
-  const chunks: Buffer[] = [];
-  let bytes = 0;
-  for await (const chunk of body as AsyncIterable<Buffer>) {
-    bytes += chunk.length;
-    if (bytes > responseBytesMax) throw newInvalidResponseError(`the response is larger than ${responseBytesMax} bytes`);
-    chunks.push(chunk);
-  }
-  return Buffer.concat(chunks).toString();
-}
-
-function finishListPage(decoder: ListDecoder): ListPage {
-  let envelope: unknown;
-  try {
-    envelope = decoder.end();
-  } catch {
-    throw newInvalidResponseError("the list is not valid JSON");
-  }
-  const { resourceVersion = "", continue: continueToken = "" } =
-    (envelope as { metadata?: { resourceVersion?: string; continue?: string } }).metadata ?? {};
-  return { resourceVersion, continueToken };
-}
-
-/** JSON that should be an object. The text is not quoted in the error: it may be a Secret. */
-function parseObject(json: string): unknown {
-  const value = parseJsonOrText(json);
-  if (typeof value !== "object" || value === null) throw newInvalidResponseError("the response is not a JSON object");
-  return value;
-}
-
-function newInvalidResponseError(message: string): KubernetesError {
-  return new KubernetesError({ status: 0, reason: "InvalidAnswer", message });
 }
 
 /** The error's message with its causes, because undici wraps socket errors. */

@@ -9,11 +9,14 @@ import { ReconnectBackoff } from "./reconnect-backoff.ts";
 import { type ReflectedChange, ReflectedObjects } from "./reflected-objects.ts";
 import { ReflectorStats } from "./reflector-stats.ts";
 import { createStatusError } from "./status-error.ts";
+import { type ReflectorProblemHandlers, ReflectorProblemReporter } from "./reflector-problems.ts";
+
+export { type ReflectorProblem } from "./reflector-problems.ts"; // MOVED
 
 /** Everything is listed again this often, ±20 %, to find and count changes that a watch missed. */
 const relistMs = 900_000;
 
-export interface ReflectorOptions<Record> {
+export interface ReflectorOptions<Record> extends ReflectorProblemHandlers {
   readonly client: KubernetesClient;
   readonly clock: Clock;
   /** Uniform in [0, 1). */
@@ -30,21 +33,10 @@ export interface ReflectorOptions<Record> {
   readonly project: (object: unknown) => Record | null;
   /** Called in order, never after `stop`. If it throws, the next list reports the change again. */
   readonly onChange: (change: ReflectedChange<Record>) => void;
-  /** Called if the reflector cannot stay up to date (once until `onRecovered`), or cannot process an object. */
-  readonly onProblem: (problem: ReflectorProblem) => void;
-  readonly onRecovered: () => void;
-}
-
-export interface ReflectorProblem {
-  /** Stable: that of a KubernetesError, or "ObjectTooLarge", "ProjectionFailed", "ChangeRefused". */
-  readonly code: string;
-  readonly path: string;
-  readonly message: string;
 }
 
 /** After this many consecutive failed watches, list again: the server may have an older state (a restored backup). */
 const watchFailuresMax = 3;
-const objectErrorsMax = 100;
 
 /**
  * Reports the changes of a collection. Lists in pages, watches from the list's version, and restarts after any interruption,
@@ -58,6 +50,7 @@ export class Reflector<Record> {
   readonly #options: ReflectorOptions<Record>;
   readonly #objects: ReflectedObjects<Record>;
   readonly #backoff: ReconnectBackoff;
+  readonly #problems: ReflectorProblemReporter;
   readonly #stopping = new AbortController();
   readonly #ended: Promise<void>;
   readonly #query: KubernetesQuery;
@@ -70,20 +63,18 @@ export class Reflector<Record> {
   #checkFailures = 0;
   #watchedMs = 0;
   #currentWatch: OpenWatch | null = null;
-  /** The last reported problem that keeps the reflector from being up to date; "" if there is none. */
-  #lastProblem = "";
-  readonly #objectErrors = new Set<string>();
 
   /** Starts at once. */
   constructor(options: ReflectorOptions<Record>) {
     this.#options = options;
     this.#backoff = new ReconnectBackoff(options.random);
+    this.#problems = new ReflectorProblemReporter({ ...options, stats: this.stats, signal: this.#stopping.signal });
     this.#query = options.labelSelector === undefined ? {} : { labelSelector: options.labelSelector };
     this.#objects = new ReflectedObjects({
       project: options.project,
       onChange: options.onChange,
       stats: this.stats,
-      onCallbackError: (code, error) => this.#reportObjectError(code, toErrorMessage(error)),
+      onCallbackError: (code, error) => this.#problems.reportObjectError(code, toErrorMessage(error)),
     });
     const { promise, resolve } = Promise.withResolvers<boolean>();
     this.synced = promise;
@@ -125,7 +116,7 @@ export class Reflector<Record> {
     }
   }
 
-  /** Lists if that is due, and watches until the watch ends. Never rejects. */
+  /** Lists if that is due, and watches until the watch ends. Returns the error, or null. Never rejects. */
   async #attempt(): Promise<unknown> {
     try {
       if (this.#reportedUpTo === "") await this.#list();
@@ -206,9 +197,7 @@ export class Reflector<Record> {
   #markAlive(watch: OpenWatch): void {
     watch.markAlive();
     this.stats.lastDataMs = this.#options.clock.now();
-    if (this.#lastProblem === "" || watch.ageMs < limits.watchShortMs) return;
-    this.#lastProblem = "";
-    this.#callSafely(() => this.#options.onRecovered());
+    if (this.#problems.isFailing && watch.ageMs >= limits.watchShortMs) this.#problems.reportRecovery();
   }
 
   /** Handles one watch event. Throws for an ERROR event. */
@@ -229,58 +218,28 @@ export class Reflector<Record> {
   #classifyAttempt(error: unknown): { readonly isError: boolean; readonly retryAfterMs: number } {
     if (error === null) return { isError: false, retryAfterMs: 0 };
     const failure = asKubernetesError(error);
-    const { reason, status, retryAfterMs, code, message } = failure;
+    const { reason, status, retryAfterMs } = failure;
     if (reason === "Disconnected" && this.#watchedMs >= limits.watchShortMs) return { isError: false, retryAfterMs };
     this.stats.failures += 1;
     const hasExpired = isExpired(failure);
     const isStuck = this.#backoff.failures + 1 >= watchFailuresMax;
     if (hasExpired) this.stats.expirations += 1;
-    if (hasExpired || reason === "InvalidAnswer" || (isStuck && status >= 400 && status !== 429)) this.#reportedUpTo = "";
-    if (!hasExpired || isStuck)
-      this.#reportProblem({ code, path: this.#options.path, message: `${message}${getRemedy(status)}` });
+    const needsList = hasExpired || reason === "InvalidAnswer" || (isStuck && status >= 400 && status !== 429);
+    if (needsList) this.#reportedUpTo = "";
+    if (!hasExpired || isStuck) this.#problems.reportFailedRequest(failure);
     return { isError: true, retryAfterMs };
   }
 
   #handleOversized(): void {
     this.stats.oversized += 1;
-    this.#reportObjectError("ObjectTooLarge", `an object is larger than ${limits.kubernetesObjectBytesMax} bytes and is ignored`);
-  }
-
-  #reportProblem(problem: ReflectorProblem): void {
-    const text = `${problem.code} ${problem.message}`;
-    if (text === this.#lastProblem) return;
-    this.#lastProblem = text;
-    this.#callSafely(() => this.#options.onProblem(problem));
-  }
-
-  /** Reports each error once, because it would repeat with every version of the object. */
-  #reportObjectError(code: ReflectorProblem["code"], message: string): void {
-    const text = `${code} ${message}`;
-    if (this.#objectErrors.has(text)) return;
-    if (this.#objectErrors.size >= objectErrorsMax) this.#objectErrors.clear();
-    this.#objectErrors.add(text);
-    this.#callSafely(() => this.#options.onProblem({ code, path: this.#options.path, message }));
-  }
-
-  /** Calls `onProblem` or `onRecovered`. An error in the callback must not stop the reflector. */
-  #callSafely(callback: () => void): void {
-    if (this.#stopping.signal.aborted) return;
-    try {
-      callback();
-    } catch {
-      this.stats.callbackErrors += 1;
-    }
+    this.#problems.reportObjectError(
+      "ObjectTooLarge",
+      `an object is larger than ${limits.kubernetesObjectBytesMax} bytes and is ignored`,
+    );
   }
 }
 
 /** True if the requested resourceVersion or continue token has expired. */
 function isExpired({ status, reason }: KubernetesError): boolean {
   return status === 410 || reason === "Expired" || reason === "Gone";
-}
-
-function getRemedy(status: number): string {
-  if (status === 401) return " Check the token or certificate of the kubeconfig or ServiceAccount.";
-  if (status === 403) return " Grant get, list and watch to Signalman's ServiceAccount.";
-  if (status === 404) return " Install its CustomResourceDefinition (from Signalman's chart, or Fleet itself).";
-  return "";
 }

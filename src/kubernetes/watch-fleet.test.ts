@@ -3,7 +3,7 @@ import { type KubernetesKind, kinds } from "../../simulator/world/kubernetes-kin
 import { startMs, until, useSimulatedCluster, write } from "../../test/support/kubernetes/simulated-cluster.ts";
 import type { FleetChange } from "../core/fleet/record.ts";
 import type { NotificationChange } from "../core/active-rules/change-notifications.ts";
-import type { ReflectorProblem } from "./reflector.ts";
+import type { ReflectorProblem } from "./reflector-problems.ts";
 import { type FleetWatch, watchFleet } from "./watch-fleet.ts";
 
 const cluster = useSimulatedCluster();

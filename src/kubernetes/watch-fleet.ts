@@ -9,7 +9,8 @@ import { readSavedSpec } from "../core/notification/resolving/spec-in-effect.ts"
 import type { Clock } from "../clock/clock.ts";
 import type { KubernetesClient } from "./client.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
-import { Reflector, type ReflectorProblem } from "./reflector.ts";
+import { Reflector } from "./reflector.ts";
+import type { ReflectorProblem } from "./reflector-problems.ts";
 import type { ReflectorStats } from "./reflector-stats.ts";
 import { type KubernetesResource, toResourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";

@@ -1,0 +1,60 @@
+import { formatAnnouncement, isUpdatedAnnouncement, updateAnnouncement } from "../core/message/comment/announcement.ts";
+import { type ReportedFailures, showsOpenFailure, addReportedFailures, embedReportedFailures } from "./reported-failures.ts";
+import type { OwnComment } from "../ports/git-host.ts";
+import {
+  type CachedComment,
+  type CommentUpdate,
+  buildCommentWrite,
+  hashCommentBody,
+  isCommentUpToDate,
+} from "./comment-update.ts";
+
+// An edit of a comment notifies nobody. So a failure that an edit adds is also posted as a new comment: an announcement.
+
+/**
+ * Posts an announcement before the comment is edited, because that edit records the failure as reported. In the other
+ * order, a crash between the two would lose the announcement.
+ */
+export async function postAnnouncement(update: CommentUpdate, before: ReportedFailures): Promise<ReportedFailures> {
+  const { context, announcementMarker, rows, targets } = update;
+  const { comments, pullRequest, attempt } = context;
+  const reported = { ...addReportedFailures(rows, before), announcements: before.announcements + 1 };
+  const text = formatAnnouncement(
+    { marker: announcementMarker, rows, targets, installation: attempt.rule.installation },
+    pullRequest,
+  );
+  beginAnnouncementWrite(update);
+  await comments.create({
+    ...buildCommentWrite(update, comments.sanitizeBody(embedReportedFailures(text, reported))),
+    priority: "outcome",
+  });
+  return reported;
+}
+
+/**
+ * Keeps the last announcement accurate, because it is the last comment that people see. It is first edited just before the
+ * comment edit that resolves the failure, so that a retry still finds that edit pending. A settled conversation is left alone.
+ */
+export async function refreshAnnouncement(
+  update: CommentUpdate,
+  { id, body }: OwnComment,
+  comment: CachedComment | null,
+): Promise<void> {
+  const { context, rows } = update;
+  const isResolving =
+    comment !== null &&
+    !isCommentUpToDate(update, comment) &&
+    !showsOpenFailure(rows, addReportedFailures(rows, comment.reported));
+  if (!isResolving && !isUpdatedAnnouncement(body)) return;
+  const updated = context.comments.sanitizeBody(updateAnnouncement(body, update));
+  if (hashCommentBody(updated) === hashCommentBody(body)) return;
+  beginAnnouncementWrite(update);
+  await context.comments.edit(id, buildCommentWrite(update, updated));
+}
+
+/** Whatever the result of the write, the next attempt must read the conversation again. */
+function beginAnnouncementWrite({ memory, progress }: CommentUpdate): void {
+  progress.isWrite = true;
+  progress.lastKnown = null;
+  memory.set(null);
+}
