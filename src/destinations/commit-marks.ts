@@ -97,16 +97,15 @@ async function writeMarks(context: MarkContext): Promise<SendOutcome> {
   /** The earliest time to retry a commit that the host has not found yet. */
   let retryFromMs = 0;
   for (const write of context.batch.writes) {
-    const { isCommitSpecific = false, ...outcome } = await (write.sha === running ? writeMark : writeMarkOnOtherCommit)(
-      context,
-      write,
-    );
+    const isRunning = write.sha === running;
+    const result = isRunning ? await writeMark(context, write) : await writeMarkOnOtherCommit(context, write);
+    const { isCommitSpecific = false, ...outcome } = result;
     if (outcome.kind === "delivered") continue;
     if (!isCommitSpecific) return delayRetry(outcome, retryFromMs);
     if (outcome.kind === "retry") retryFromMs = Math.max(retryFromMs, outcome.notBeforeMs);
     // A 404 for the running commit may mean that the repository is missing. Send no more such requests (github-facts §1.7).
-    if (outcome.kind === "park" && outcome.code === "NotFound" && write.sha === running) return outcome;
-    if (write.sha === running) runningOutcome = outcome;
+    if (outcome.kind === "park" && outcome.code === "NotFound" && isRunning) return outcome;
+    if (isRunning) runningOutcome = outcome;
     else notes.push(`not shown on ${write.sha.slice(0, 7)}: ${outcome.reason}`);
   }
   return runningOutcome === null ? { kind: "delivered", ...joinDeliveryNotes(notes) } : delayRetry(runningOutcome, retryFromMs);
@@ -160,12 +159,14 @@ async function writeMark(context: MarkContext, write: StatusWrite): Promise<Writ
     if (shown !== null && mark.matches?.(shown, write) === false) shown = null;
     let isWrite = false;
     try {
-      if (shown === null && !(cached === null && isCertainlyUnmarked(attempt, write))) {
+      const isFirstWrite = cached === null && isCertainlyUnmarked(attempt, write);
+      if (shown === null && !isFirstWrite) {
         shown = await mark.read(hosted, write);
         memory.set(JSON.stringify(shown));
       }
-      const isKept = attempt.keepsPending === true && wanted.state === "pending" && shown?.state === "pending";
-      if (isKept || shouldSkipWrite({ overwrites: write.overwrites, wanted }, shown ?? noMark)) return { kind: "delivered" };
+      const keepsPending = attempt.keepsPending === true && wanted.state === "pending" && shown?.state === "pending";
+      if (keepsPending || shouldSkipWrite({ overwrites: write.overwrites, wanted }, shown ?? noMark))
+        return { kind: "delivered" };
       isWrite = true;
       memory.set(unknownContent);
       const id = await mark.write(hosted, { ...write, priority: getWritePriority(write, attempt.message) }, shown ?? noMark);

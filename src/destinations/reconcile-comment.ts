@@ -1,4 +1,3 @@
-import { hash } from "node:crypto";
 import { hasCommentMarker } from "../core/message/comment/comment-marker.ts";
 import type { EventType } from "../core/notification/rule.ts";
 import { isEntryReportable } from "../core/pull-requests/ledger.ts";

@@ -30,7 +30,15 @@ export function stripFingerprint(body: string): string {
  * changed to this name.
  */
 export function filterByFingerprint(comments: readonly OwnComment[], fingerprint: RepositoryFingerprint): readonly OwnComment[] {
-  const read = ({ body }: OwnComment) => fingerprintLine.exec(body)?.slice(1) ?? [];
-  const named = comments.filter((it) => read(it)[0] === fingerprint.name);
-  return named.length > 0 ? named : comments.filter((it) => (read(it)[1] ?? fingerprint.gitRepos) === fingerprint.gitRepos);
+  const named = comments.filter((it) => parseFingerprint(it.body)?.name === fingerprint.name);
+  if (named.length > 0) return named;
+  return comments.filter((it) => {
+    const found = parseFingerprint(it.body);
+    return found === null || found.gitRepos === fingerprint.gitRepos;
+  });
+}
+
+function parseFingerprint(body: string): RepositoryFingerprint | null {
+  const [, name, gitRepos] = fingerprintLine.exec(body) ?? [];
+  return name === undefined || gitRepos === undefined ? null : { name, gitRepos };
 }

@@ -26,7 +26,8 @@ async function encodeBasicAuth(
   { username, password }: { username: SecretReference; password: SecretReference },
   secrets: ValidatingSecretReader,
 ): Promise<string> {
-  const [user, passwordText] = [await secrets.readText(username), await secrets.readText(password)];
+  const user = await secrets.readText(username);
+  const passwordText = await secrets.readText(password);
   if (user === maskedSecret) return maskedSecret;
   // RFC 7617: the first colon ends the user name.
   if (user.includes(":")) throw new UnusableSecretError(username, "a colon, which is not allowed in a user name");

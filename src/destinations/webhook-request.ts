@@ -60,6 +60,7 @@ export async function sendWebhookRequest(
   }
   const { receiver } = request;
   const { pager, secretsHash: expectedHash } = attempt.rule;
+  // An alert must be resolved at the receiver that opened it. A hash of the pager's secrets identifies that receiver.
   const secretsHash = pager === undefined || secrets.size === 0 ? undefined : toShortHash(JSON.stringify([...secrets].sort()));
   if (expectedHash !== undefined && expectedHash !== secretsHash) {
     const remark = `its Secret has changed, so the alert at the previous receiver (${receiver}) was not resolved. Resolve that alert manually`;

@@ -54,10 +54,11 @@ export function evaluateDeliveredWhen(
   if (mapped.kind === "retry") return { ...mapped, reason: `${statusText} with the temporary error ${reason}` };
   const fallbackReason =
     typeof answer === "string" ? "the response is not JSON" : "the response does not have the expected fields";
+  const shownReason = reason || (result.kind === "no" ? "no reason given" : fallbackReason);
   return {
     kind: "park",
     code: "Refused",
-    reason: `${statusText} but rejected the message: ${reason || (result.kind === "no" ? "no reason given" : fallbackReason)}. The response does not satisfy webhook.deliveredWhen: ${deliveredWhen}`,
+    reason: `${statusText} but rejected the message: ${shownReason}. The response does not satisfy webhook.deliveredWhen: ${deliveredWhen}`,
   };
 }
 

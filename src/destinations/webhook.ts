@@ -63,14 +63,12 @@ export const webhookDestination: Destination<WebhookConfig> = {
 
 async function sendInitialRequest(context: WebhookSendContext): Promise<WebhookResult> {
   const { config, message } = context.attempt;
-  return await sendWebhookRequest(context, () => {
-    return {
-      id: message.id,
-      method: config.method,
-      path: "",
-      content: renderWebhookField("body", () => renderWebhookBody(config, context.attempt)),
-    };
-  });
+  return await sendWebhookRequest(context, () => ({
+    id: message.id,
+    method: config.method,
+    path: "",
+    content: renderWebhookField("body", () => renderWebhookBody(config, context.attempt)),
+  }));
 }
 
 /** A replaced commit may be gone from the host after a force-push. That must not block the status of the current commit. */
@@ -134,12 +132,8 @@ async function sendFollowUps(
 
 function isThreadLost(followUp: FollowUp, { response }: WebhookResult): boolean {
   if (response === null) return false;
-  return (
-    getCompiledExpression(followUp, followUp.lostWhen).evaluate({
-      status: response.status,
-      answer: parseJsonOrText(response.body),
-    }).kind === "yes"
-  );
+  const lostWhen = getCompiledExpression(followUp, followUp.lostWhen);
+  return lostWhen.evaluate({ status: response.status, answer: parseJsonOrText(response.body) }).kind === "yes";
 }
 
 /**

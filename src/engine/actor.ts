@@ -65,10 +65,8 @@ export class Actor {
     switch (effect.kind) {
       case "save": {
         const { namespace, name } = effect.document;
-        return toSaveInput(
-          { namespace, name },
-          await this.#writeToStore((signal) => this.#ports.store.save(effect.document, signal)),
-        );
+        const result = await this.#writeToStore((signal) => this.#ports.store.save(effect.document, signal));
+        return toSaveInput({ namespace, name }, result);
       }
       case "remove":
         return toSaveInput(effect, await this.#writeToStore((signal) => this.#ports.store.remove(effect, signal)));
@@ -121,10 +119,8 @@ export class Actor {
 
   async #loadOtherShards(): Promise<OtherShardDocuments> {
     try {
-      return {
-        kind: "read",
-        documents: await this.#withDeadline(effectTimeoutMs, ({ signal }) => this.#ports.store.loadOthers(signal)),
-      };
+      const documents = await this.#withDeadline(effectTimeoutMs, ({ signal }) => this.#ports.store.loadOthers(signal));
+      return { kind: "read", documents };
     } catch (error) {
       return { kind: "unread", reason: getErrorMessage(error) };
     }

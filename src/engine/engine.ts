@@ -9,6 +9,14 @@ import type { Clock } from "../clock/clock.ts";
 /** The longest wait for `idle` after `drain`: from SIGTERM to exit 0. Kubernetes kills after 30 s. */
 export const shutdownTimeoutMs = 10_000;
 
+interface EngineOptions {
+  readonly state: CoreState;
+  readonly clock: Clock;
+  readonly actor: Actor;
+  /** Runs a step after the current work has finished; by default when the event loop is free. */
+  readonly schedule?: (runStep: () => void) => void;
+}
+
 /**
  * The main loop: takes inputs, lets the core decide, performs the effects, and feeds their results back. The core never awaits. A
  * step runs as soon as the event loop is free and takes all waiting inputs, so a burst of changes is evaluated once.
@@ -27,18 +35,7 @@ export class Engine {
   #isStopped = false;
   #isDraining = false;
 
-  /** `schedule` runs a step after the current work has finished; by default when the event loop is free. */
-  constructor({
-    state,
-    clock,
-    actor,
-    schedule = setImmediate,
-  }: {
-    state: CoreState;
-    clock: Clock;
-    actor: Actor;
-    schedule?: (runStep: () => void) => void;
-  }) {
+  constructor({ state, clock, actor, schedule = setImmediate }: EngineOptions) {
     this.#state = state;
     this.#clock = clock;
     this.#actor = actor;

@@ -2,10 +2,14 @@ import { type UnknownOriginal, isFullSha, parseCherryPickShas } from "../core/gi
 import type { CommitNode, PullRequest } from "../core/git/relation.ts";
 import type { FoundCommit, HostGit } from "../ports/git-host.ts";
 
-/** Each picked commit costs requests, and so does each commit of a rebased pull request. */
-const pickedMax = 100;
+/** The number of cherry-picked commits whose originals one query looks up. Each costs requests. */
+const pickedCommitsMax = 100;
+/** The number of merge commits that are checked for the pull request of one original. */
+const mergeCandidatesMax = 100;
+/** How far a rebase is followed back from its last commit. Each step costs requests. */
+const rebaseStepsBackMax = 100;
 /** The last commit of a rebase is searched for among this many commits. The first commits of a longer rebase count as pushes. */
-const rebasedMax = 30;
+const rebaseStepsForwardMax = 30;
 
 /** The git queries that are needed to find landings. */
 export type CommitSource = Pick<HostGit, "range" | "describe" | "defaultBranch" | "branchHead">;
@@ -32,7 +36,7 @@ export class CherryPicks {
     this.#isUnknownCommit = isUnknownCommit;
   }
 
-  /** The commits that a merge commit merged, attributed to its pull request. */
+  /** The commits of the source branch that a merge commit merged, attributed to its pull request. */
   async listMergedCommits(merge: FoundCommit): Promise<readonly FoundCommit[]> {
     const range = merge.parents.length > 1 ? await this.#range(merge.parents[0], merge.sha) : [];
     return range
@@ -41,7 +45,7 @@ export class CherryPicks {
   }
 
   async findOriginals({ sha, message }: FoundCommit): Promise<readonly Original[]> {
-    const picked = parseCherryPickShas(message).slice(0, Math.max(0, pickedMax - this.#pickedCount));
+    const picked = parseCherryPickShas(message).slice(0, Math.max(0, pickedCommitsMax - this.#pickedCount));
     this.#pickedCount += picked.length;
     const found = await this.#describe(picked);
     for (const originalSha of picked)
@@ -66,15 +70,16 @@ export class CherryPicks {
   async #findMergingPullRequest({ sha }: CommitNode): Promise<PullRequest | null> {
     this.#defaultHead ??= await this.#git.branchHead(await this.#git.defaultBranch());
     const later = await this.#range(sha, this.#defaultHead);
-    const merges = await this.#describe(findMergesContaining(sha, later).slice(0, pickedMax));
+    const merges = await this.#describe(findMergesContaining(sha, later).slice(0, mergeCandidatesMax));
     const merged = merges.find((it) => it.pullRequest?.mergeCommit === it.sha)?.pullRequest;
     if (merged) return merged;
+    // Not a merge commit, so try a rebase: follow the commits after `sha` to reach its last commit.
     const line = [sha];
     for (const it of later) if (it.parents.length === 1 && it.parents[0] === line.at(-1)) line.push(it.sha);
-    return (await this.#describe(line.slice(0, rebasedMax))).find((it) => it.sha === sha)?.pullRequest ?? null;
+    return (await this.#describe(line.slice(0, rebaseStepsForwardMax))).find((it) => it.sha === sha)?.pullRequest ?? null;
   }
 
-  /** The commits that a pull request's merge created, oldest first. */
+  /** The commits that a merge created on the target branch, oldest first: a merge commit, a squash, or rebased commits. */
   async listCommitsCreatedByMerge({ mergeCommit, headSha }: PullRequest): Promise<Original["commits"]> {
     const [merge] = await this.#describe([mergeCommit]);
     if (merge === undefined) return [];
@@ -87,7 +92,7 @@ export class CherryPicks {
         ? pullRequest.mergeCommit === mergeCommit
         : created.length < branch.length && branch.some((it) => it.message === message);
     let commit: FoundCommit | undefined = merge;
-    while (commit !== undefined && isFromPullRequest(commit) && created.length <= pickedMax) {
+    while (commit !== undefined && isFromPullRequest(commit) && created.length <= rebaseStepsBackMax) {
       created.unshift(commit.sha);
       [commit] = await this.#describe(commit.parents.length === 1 ? commit.parents : []);
     }

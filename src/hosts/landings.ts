@@ -108,12 +108,11 @@ class FirstParentWalker {
   #getLineTo(sha: string | undefined): readonly FoundCommit[] {
     // A set ends the walk even if a host reports a commit as its own ancestor.
     const line = new Set<FoundCommit>();
-    for (
-      let it = this.#unvisited.get(sha ?? "");
-      it !== undefined && !line.has(it);
-      it = this.#unvisited.get(it.parents[0] ?? "")
-    )
-      line.add(it);
+    let commit = this.#unvisited.get(sha ?? "");
+    while (commit !== undefined && !line.has(commit)) {
+      line.add(commit);
+      commit = this.#unvisited.get(commit.parents[0] ?? "");
+    }
     return [...line].reverse();
   }
 
@@ -123,18 +122,17 @@ class FirstParentWalker {
     for (const commit of line) {
       const { sha, promotions = [] } = commit;
       const layers = await this.#splitStack(commit);
-      for (const own of layers ?? [await this.#buildOutline(commit, carrier)]) {
+      for (const outline of layers ?? [await this.#buildOutline(commit, carrier)]) {
         const before = outlines.at(-1);
-        if (before !== undefined && isSameLanding(before, own)) outlines.splice(-1, 1, mergeOutlines(before, own));
-        else outlines.push(own);
+        if (before !== undefined && isSameLanding(before, outline)) outlines.splice(-1, 1, mergeOutlines(before, outline));
+        else outlines.push(outline);
       }
       for (const promotion of promotions) {
         if (layers?.some((it) => it.pullRequest?.number === promotion.pullRequest.number)) continue;
         // A promotion carries everything since the last pull request or push into the same branch.
         const pushed = findEarlierPushes(promotion.pullRequest, line);
-        const promoted = outlines.splice(
-          outlines.findLastIndex((it) => it.target === promotion.target || pushed.has(it.commit)) + 1,
-        );
+        const lastNotPromoted = outlines.findLastIndex((it) => it.target === promotion.target || pushed.has(it.commit));
+        const promoted = outlines.splice(lastNotPromoted + 1);
         outlines.push({
           ...promotion,
           commit: sha,
@@ -148,14 +146,16 @@ class FirstParentWalker {
 
   async #buildOutline(commit: FoundCommit, carrier: PullRequest | null): Promise<LandingOutline> {
     const { sha, pullRequest: found } = commit;
-    const pullRequest = found === null || found.number === carrier?.number || this.#promotions.has(found.number) ? null : found;
+    const isLanding = found !== null && found.number !== carrier?.number && !this.#promotions.has(found.number);
+    const pullRequest = isLanding ? found : null;
     const carries = await this.#findCarried(commit, pullRequest ?? carrier);
     return { commit: sha, pullRequest, target: pullRequest ? commit.target : undefined, commits: [sha], carries };
   }
 
   /**
    * Splits the merged branch at the heads of the pull requests that share the merge commit. null unless that branch is a linear
-   * sequence of their own commits, because only then do their diffs add up to the merge.
+   * sequence of their own commits, because only then do their diffs add up to the merge. Example: the branch is
+   * a-b-c, the head of #1 is b, and the head of #2 is c. Then #1 gets a and b, and #2 gets c.
    */
   async #splitStack({ sha, parents, layers }: FoundCommit): Promise<readonly LandingOutline[] | null> {
     if (layers === undefined) return null;
@@ -183,7 +183,10 @@ class FirstParentWalker {
     return outlines;
   }
 
-  /** The branch of a plain pull request carries nothing, and its commits cost no request. */
+  /**
+   * The landings that arrive inside this commit: those on a merged or squashed branch, and the originals of cherry-picks. The
+   * branch of a plain pull request carries nothing, and its commits cost no request.
+   */
   async #findCarried(commit: FoundCommit, carrier: PullRequest | null): Promise<readonly LandingOutline[]> {
     const { git, picks } = this.#sources;
     const merged = await this.buildOutlines(this.takeLine(commit.parents[1]), carrier);

@@ -23,12 +23,14 @@ export async function walkRange(
   const mergedHeads: string[] = [];
   let canCompare = true;
   const isInBase = async (sha: string) => {
-    if (sha === base || !canCompare) return sha === base;
+    if (sha === base) return true;
+    if (!canCompare) return false;
     try {
       return await cached(`in ${base} ${sha}`, async () => (await git.relation(base, sha)).relation === "behind");
     } catch (error) {
       if (!mayBePartialFailure(error)) throw error;
-      return (canCompare = false);
+      canCompare = false;
+      return false;
     }
   };
   /** Returns the commit at which the walk stopped; "" after a root commit. */

@@ -80,9 +80,8 @@ export function createEgressGuard(settings: EgressSettings): EgressGuard {
     if (publicRanges.has(range)) return null;
     const remedy = `${settings.isInteractive === true ? "Add" : "Only an administrator can allow it:"} --allow-egress ${address}.`;
     if (!privateRanges.has(range)) return `${address} is ${describeRange(range)} address. ${remedy}`;
-    return !settings.strict || trustsName(host)
-      ? null
-      : `${address} is ${describeRange(range)} address, and --strict-egress is set. ${remedy}`;
+    if (!settings.strict || trustsName(host)) return null;
+    return `${address} is ${describeRange(range)} address, and --strict-egress is set. ${remedy}`;
   }
   return { getBlockReason, trustsName };
 }
@@ -99,13 +98,16 @@ function extractEmbeddedAddress(address: ipaddr.IPv4 | ipaddr.IPv6): ipaddr.IPv4
   if (address.kind() === "ipv4") return address;
   const bytes = address.toByteArray();
   const isZero = (from: number, to: number) => bytes.slice(from, to).every((byte) => byte === 0);
-  const at = (offset: number) => new ipaddr.IPv4(bytes.slice(offset, offset + 4));
+  const readIpv4At = (offset: number) => new ipaddr.IPv4(bytes.slice(offset, offset + 4));
   const startsWith = (...prefix: number[]) => prefix.every((byte, index) => bytes[index] === byte);
-  if (isZero(0, 10) && bytes[10] === 0xff && bytes[11] === 0xff) return at(12);
-  if (isZero(0, 12) && !(isZero(12, 15) && (bytes[15] ?? 0) <= 1)) return at(12);
-  if (isZero(0, 8) && bytes[8] === 0xff && bytes[9] === 0xff && isZero(10, 12)) return at(12);
-  if (startsWith(0x00, 0x64, 0xff, 0x9b) && isZero(4, 12)) return at(12);
-  return startsWith(0x20, 0x02) ? at(2) : address;
+  const isMapped = isZero(0, 10) && bytes[10] === 0xff && bytes[11] === 0xff; // ::ffff:a.b.c.d
+  const isUnspecifiedOrLoopback = isZero(0, 15) && (bytes[15] ?? 0) <= 1; // :: and ::1
+  const isCompatible = isZero(0, 12) && !isUnspecifiedOrLoopback; // ::a.b.c.d
+  const isTranslated = isZero(0, 8) && bytes[8] === 0xff && bytes[9] === 0xff && isZero(10, 12); // ::ffff:0:a.b.c.d
+  const isNat64 = startsWith(0x00, 0x64, 0xff, 0x9b) && isZero(4, 12); // 64:ff9b::a.b.c.d
+  if (isMapped || isCompatible || isTranslated || isNat64) return readIpv4At(12);
+  const is6to4 = startsWith(0x20, 0x02);
+  return is6to4 ? readIpv4At(2) : address;
 }
 
 function matches(address: ipaddr.IPv4 | ipaddr.IPv6, [network, bits]: Cidr): boolean {

@@ -19,9 +19,9 @@ export interface ConnectorOptions {
 const unresolvedText = `the host could not be resolved locally. To let the proxy resolve it, ${allowHostAdvice}`;
 
 /**
- * An undici connector that checks the address before it connects, with or without a proxy (src/http/why-a-proxy-is-given-addresses.md). undici does not
- * call `lookup` for IP literals (github-facts §6.3), so those are checked here. A name is resolved once, and the connection uses
- * the checked address. A proxy also gets that address, unless `--allow-egress` allows the name.
+ * An undici connector that checks the address before it connects, with or without a proxy. undici does not call `lookup` for IP
+ * literals (github-facts §6.3), so those are checked here. A name is resolved once, and the connection uses the checked address.
+ * A proxy also gets that address, unless `--allow-egress` allows the name (src/http/why-a-proxy-is-given-addresses.md).
  */
 export function createGuardedConnector(guard: EgressGuard, options: ConnectorOptions): buildConnector.connector {
   const { tls, timeoutMs, proxies, beforeSend } = options;

@@ -8,6 +8,6 @@ export function parseRetryAfter(value: string | undefined, now: number): number 
   const text = value?.trim() ?? "";
   if (text === "") return 0;
   const until = /^\d+$/.test(text) ? now + Number(text) * 1_000 : Date.parse(text);
-  if (!Number.isFinite(until) && !/^\d+$/.test(text)) return 0;
+  if (Number.isNaN(until)) return 0;
   return until <= now ? 0 : Math.min(until, now + limits.retryAfterMaxMs);
 }

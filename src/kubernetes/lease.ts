@@ -40,7 +40,7 @@ export interface LeaseOptions {
   readonly onAcquired: (held: AbortSignal) => void;
   /** Called when a problem keeps us out of the election. Not repeated for the same problem until a round succeeds. */
   readonly onProblem: (problem: { readonly code: string; readonly message: string }) => void;
-  /** For tests; `limits` by default. */
+  /** For tests; `defaultDurations` by default. */
   readonly durations?: LeaseDurations;
 }
 

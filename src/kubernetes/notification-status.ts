@@ -87,10 +87,8 @@ export class NotificationStatusWriter {
         const status = buildStatus(report, { before: before.status, now: this.#clock.now(), shard: this.#shard });
         const isUnchanged = isSameStatus(before.status, status);
         const patch = buildPatch(status, before);
-        this.#last.set(
-          path,
-          isUnchanged ? before : toStoredStatus(await this.#client.patch(`${path}/status`, patch, { signal })),
-        );
+        const after = isUnchanged ? before : toStoredStatus(await this.#client.patch(`${path}/status`, patch, { signal }));
+        this.#last.set(path, after);
         evictOldest(this.#last, statusesCachedMax);
         return isUnchanged ? "unchanged" : "written";
       } catch (error) {

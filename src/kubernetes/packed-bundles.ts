@@ -53,7 +53,8 @@ export function packBundleHistories(bundles: readonly BundleHistory[]): string |
   const clusterIndexes = new Map<string, number>();
   const getClusterIndex = (cluster: HistoryCluster) => {
     const json = JSON.stringify(cluster);
-    return clusterIndexes.get(json) ?? clusterIndexes.set(json, clusterIndexes.size).size - 1;
+    if (!clusterIndexes.has(json)) clusterIndexes.set(json, clusterIndexes.size);
+    return clusterIndexes.get(json);
   };
   const rows = bundles.map((it) => ({
     ...it,

@@ -39,29 +39,13 @@ export function serializeRollouts(rollouts: readonly PastRollout[]): string {
     const { commit, title, author, commitUrl, compareUrl, outcome, startedMs, endedMs, deployedMs, ...rest } = rollout;
     const { pullRequests, changes, takenAway, pushes, lastChange, versions, ...others } = rest;
     const rare = { ...others, ...(takenAway.length > 0 && { takenAway: takenAway.map(toStoredTakenAway) }) };
-    const listed = pullRequests.map((it) => {
-      return [
-        it.number,
-        it.title,
-        packUrl(it.url, String(it.number)),
-        it.mergeCommit === commit ? null : it.mergeCommit,
-        it.author,
-        it.mergedMs,
-      ];
+    const pullRequestRows = pullRequests.map((it) => {
+      const mergeCommit = it.mergeCommit === commit ? null : it.mergeCommit;
+      return [it.number, it.title, packUrl(it.url, String(it.number)), mergeCommit, it.author, it.mergedMs];
     });
     const urls = [packUrl(commitUrl, commit), packUrl(compareUrl, `${rollouts[index + 1]?.commit}...${commit}`)];
-    const row = [
-      commit,
-      title,
-      author,
-      ...urls,
-      outcome,
-      startedMs,
-      endedMs,
-      deployedMs,
-      listed,
-      changes && toChangesRow(changes),
-    ];
+    const changesRow = changes && toChangesRow(changes);
+    const row = [commit, title, author, ...urls, outcome, startedMs, endedMs, deployedMs, pullRequestRows, changesRow];
     const toPushRow = (it: PastPush) => [
       it.commit === commit ? null : it.commit,
       it.title,
@@ -145,6 +129,7 @@ interface RowContext {
   readonly unpackUrl: (value: unknown, suffix: string) => string;
 }
 
+/** The indexes of the cells follow the order in which `serializeRollouts` writes them. */
 function readRollout(cells: PackedRow, { olderCommit, unpackUrl }: RowContext): PastRollout {
   const commit = asText(cells[0]);
   const outcome = rolloutOutcomes.find((it) => it === cells[5]) ?? throwInvalidCell();

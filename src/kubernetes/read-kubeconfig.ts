@@ -13,6 +13,7 @@ export async function readKubeconfig(paths: string): Promise<KubeConfig> {
   const Config = await importKubeConfigClass();
   const config = new Config();
   if (paths === "") {
+    // Intercept `loadFromFile` to find out which file, if any, `loadFromDefault` reads.
     let file = "";
     const load = config.loadFromFile.bind(config);
     config.loadFromFile = (path, options) => load((file = path), options);

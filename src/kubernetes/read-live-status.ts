@@ -46,23 +46,16 @@ export async function listFleetCounts(
         isRevisionIgnored,
       });
     };
-    return listEach(
-      client,
-      { resource, namespace, onItem },
-      AbortSignal.any([signal, AbortSignal.timeout(optionalReadTimeoutMs)]),
-    );
+    const timeoutSignal = AbortSignal.any([signal, AbortSignal.timeout(optionalReadTimeoutMs)]);
+    return listEach(client, { resource, namespace, onItem }, timeoutSignal);
   });
   await Promise.allSettled(lists);
   return counts;
 }
 
 /** After a failed poll, Fleet keeps `Stalled` set until the next commit. So it counts only if the Job has failed too. */
-function getFleetErrors({
-  gitPolling,
-  gitJobStatus,
-  stalled,
-  accepted,
-}: GitRepoRecord): Pick<FleetCounts, "pollError" | "applyError"> {
+function getFleetErrors(record: GitRepoRecord): Pick<FleetCounts, "pollError" | "applyError"> {
+  const { gitPolling, gitJobStatus, stalled, accepted } = record;
   const getErrorLine = (condition: GitRepoRecord["stalled"], status: string) =>
     condition?.status === status ? truncate(summarizeError(condition.message), limits.summaryMax) : undefined;
   const jobError = gitJobStatus === "Failed" ? (getErrorLine(stalled, "True") ?? "") : undefined;

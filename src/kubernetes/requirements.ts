@@ -72,23 +72,12 @@ export async function checkRequirements(
     ...(await findDeniedWrites(client, { namespace, signal })),
   ];
   const other = [uidError, ...failures].find((it) => it !== null && it.status !== 404 && it.status !== 403);
-  return {
-    clusterUid: uid,
-    unmet: [
-      ...describeMissingKinds(
-        missing.filter((it) => it.group !== resources.notifications.group),
-        fleetRemedy,
-      ),
-      ...describeMissingKinds(
-        missing.filter((it) => it.group === resources.notifications.group),
-        ownRemedy,
-      ),
-      ...(forbidden.length === 0
-        ? []
-        : [`Signalman does not have permission to ${formatPermissions(forbidden)}. ${permissionsRemedy}`]),
-    ],
-    unreachable: other === undefined || other === null ? [] : [`A request to the API server failed: ${other.message}.`],
-  };
+  const missingFromFleet = missing.filter((it) => it.group !== resources.notifications.group);
+  const missingOwn = missing.filter((it) => it.group === resources.notifications.group);
+  const unmet = [...describeMissingKinds(missingFromFleet, fleetRemedy), ...describeMissingKinds(missingOwn, ownRemedy)];
+  if (forbidden.length > 0)
+    unmet.push(`Signalman does not have permission to ${formatPermissions(forbidden)}. ${permissionsRemedy}`);
+  return { clusterUid: uid, unmet, unreachable: other ? [`A request to the API server failed: ${other.message}.`] : [] };
 }
 
 const fleetRemedy = "Install Fleet, or run Signalman in the cluster that Fleet's controllers run in.";

@@ -70,9 +70,13 @@ export class KubernetesHistoryStore implements HistoryStore {
       const { namespace = "", name, resourceVersion, annotations } = metadata;
       const address = { namespace, name };
       const endedMs = Date.parse(annotations?.[historyEndAnnotation] ?? "");
-      const markUnused: Change = (stored) => {
-        const unkeptMs = isKept(address) || stored?.history.deletedMs !== undefined ? undefined : (stored?.unkeptMs ?? now);
-        return stored === null || stored.unkeptMs === unkeptMs ? null : { ...stored, unkeptMs };
+      const hasEnded = !Number.isNaN(endedMs);
+      // `unkeptMs` is the time since which no stream has updated the history, although its GitRepo was not deleted.
+      const updateUnkeptTime: Change = (stored) => {
+        if (stored === null) return null;
+        const isUnkept = !isKept(address) && stored.history.deletedMs === undefined;
+        const unkeptMs = isUnkept ? (stored.unkeptMs ?? now) : undefined;
+        return stored.unkeptMs === unkeptMs ? null : { ...stored, unkeptMs };
       };
       const hasGrant = isGranted?.(address);
       const showsGrant = annotations?.[historyGrantAnnotation] === "true";
@@ -80,7 +84,8 @@ export class KubernetesHistoryStore implements HistoryStore {
         stored && { ...stored, history: { ...stored.history, isGranted: hasGrant || undefined } };
       try {
         if (hasGrant !== undefined && hasGrant !== showsGrant) await this.#update(address, markGrant, signal);
-        if (isKept(address) !== Number.isNaN(endedMs)) await this.#update(address, markUnused, signal);
+        const isEndOutdated = isKept(address) ? hasEnded : !hasEnded;
+        if (isEndOutdated) await this.#update(address, updateUnkeptTime, signal);
         else if (now - endedMs >= endedHistoryRetentionMs && isContinued?.(address) !== true)
           await this.#client.delete(toResourcePath(resources.rolloutHistories, address), {
             signal,
@@ -110,7 +115,8 @@ export class KubernetesHistoryStore implements HistoryStore {
         .catch(nullIfNotFound);
       const before = existing && fromHistoryObject(existing);
       // A history that has moved from another shard must name this shard's Lease, even if nothing else has changed.
-      const stored = change(before) ?? (existing?.metadata.annotations?.[historyLeaseAnnotation] === this.#lease ? null : before);
+      const hasOurLease = existing?.metadata.annotations?.[historyLeaseAnnotation] === this.#lease;
+      const stored = change(before) ?? (hasOurLease ? null : before);
       try {
         if (stored !== null) await this.#write(stored, existing, signal);
         return;

@@ -21,13 +21,11 @@ export function createStatusError({ status, body, retryAfter, nowMs }: ErrorResp
   const { reason, message, code, details } = toObject(body);
   const { retryAfterSeconds: seconds, kind, causes } = toObject(details);
   const headerMs = Math.max(0, parseRetryAfter(retryAfter, nowMs) - nowMs);
+  const text = typeof message === "string" && message !== "" ? message : getFallbackMessage(body, status);
   return new KubernetesError({
     status: status === 0 && typeof code === "number" ? code : status,
     reason: typeof reason === "string" && reason !== "" ? reason : `Status${status}`,
-    message: (typeof message === "string" && message !== "" ? message : getFallbackMessage(body, status)).slice(
-      0,
-      limits.conditionMessageMax,
-    ),
+    message: text.slice(0, limits.conditionMessageMax),
     retryAfterMs: Math.min(headerMs || (typeof seconds === "number" ? seconds * 1_000 : 0), kubernetesRetryAfterMaxMs),
     isNamespaceGone: (status === 404 && kind === "namespaces") || toArray(causes).some(isTerminating),
   });

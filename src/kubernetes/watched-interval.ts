@@ -22,6 +22,7 @@ export async function trackWatchedInterval(
   { clock, wantedMs, onInterval }: WatchedIntervalOptions,
   signal: AbortSignal,
 ): Promise<void> {
+  // A failure or a list means a gap, except for a list that only checks a healthy watch.
   const countInterruptions = () => reflectors.reduce((sum, { stats }) => sum + stats.failures + stats.lists - stats.checks, 0);
   let interruptedMs = 0;
   let fromMs = Infinity;
@@ -32,7 +33,10 @@ export async function trackWatchedInterval(
     for (const it of reflectors) if (it.stats.lastDataMs < wantedMs() && wantedMs() <= clock.now()) it.reopen();
     await pause({ clock, ms: sampleMs, signal });
     if (signal.aborted) return;
-    if (countInterruptions() > before) [interruptedMs, fromMs] = [clock.now(), Infinity];
+    if (countInterruptions() > before) {
+      interruptedMs = clock.now();
+      fromMs = Infinity;
+    }
     if (untilMs < interruptedMs) continue;
     fromMs = Math.min(fromMs, untilMs);
     if (untilMs === reportedMs || wantedMs() === Infinity) continue;

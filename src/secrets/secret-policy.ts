@@ -23,7 +23,9 @@ export async function checkSecretPolicy(
 ): Promise<SecretFinding | null> {
   const metadata = toObject(secret["metadata"]);
   if (toName(toObject(metadata["labels"])[secretLabel]).toLowerCase() === "true") return null;
-  const [namespace, name, type] = [toName(metadata["namespace"]), toName(metadata["name"]), toName(secret["type"])];
+  const namespace = toName(metadata["namespace"]);
+  const name = toName(metadata["name"]);
+  const type = toName(secret["type"]);
   const labelCommand = buildShellCommand(["kubectl", ...buildSecretLabelArgs({ namespace, name })]);
   const reserved = (found: string): SecretFinding => ({
     problem: "reserved",
@@ -37,19 +39,13 @@ export async function checkSecretPolicy(
 }
 
 /** The kubectl arguments with which the owner of a Secret allows Signalman to use it. */
-export function buildSecretLabelArgs({
-  namespace,
-  name,
-}: {
-  readonly namespace: string;
-  readonly name: string;
-}): readonly ShellArgument[] {
+export function buildSecretLabelArgs({ namespace, name }: { namespace: string; name: string }): readonly ShellArgument[] {
   return ["label", "secret", name, { "--namespace": namespace }, `${secretLabel}=true`, { "--overwrite": true }];
 }
 
 /**
  * Rancher creates the Secret before Fleet's Cluster references it, and it can outlive that Cluster. No Cluster references
- * Harvester's.
+ * Harvester's kubeconfig Secrets.
  */
 function looksLikeKubeconfig({ metadata, data }: RawObject): boolean {
   const isClusterOwner = ({ kind, apiVersion }: RawObject) => kind === "Cluster" && reservedType.test(toName(apiVersion));

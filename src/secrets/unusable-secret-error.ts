@@ -4,7 +4,7 @@ import type { SecretReference } from "../core/notification/rule.ts";
 export class UnusableSecretError extends Error {
   override readonly name = "UnusableSecretError";
   readonly reference: SecretReference;
-  /** It fills the gap in "Secret a/b has …, under the key". */
+  /** Completes "Secret a/b has …", for example with "an empty value". */
   readonly why: string;
 
   constructor(reference: SecretReference, why: string) {

@@ -131,8 +131,9 @@ function readSetting(
   { flagValue, env }: { flagValue: FlagValue; env: Source["env"] },
 ): { readonly value: unknown } | { readonly problem: SettingProblem } {
   const { flag, variable, placeholder, parse = String, isList = false, isSecret = false, fallback = "" } = setting;
+  // A switch inverts its default, so `--no-app` sets `app` to false.
   if (placeholder === undefined) return { value: flagValue === true ? fallback !== true : fallback };
-  const texts = flagValue === undefined ? readVariable(setting, env) : Array.isArray(flagValue) ? flagValue : [flagValue];
+  const texts = flagValue === undefined ? readVariable(setting, env) : [flagValue].flat();
   const source = flagValue === undefined ? variable : `--${flag}`;
   try {
     const values = texts.filter((it) => typeof it === "string").map((text) => readValue(text, { parse, source, isSecret }));
@@ -158,8 +159,7 @@ function readValue(
   try {
     return parse(text);
   } catch (error) {
-    throw new Error(`${source} ${isSecret ? "" : `${JSON.stringify(text.slice(0, 100))} `}${(error as Error).message}`, {
-      cause: error,
-    });
+    const quoted = isSecret ? "" : `${JSON.stringify(text.slice(0, 100))} `;
+    throw new Error(`${source} ${quoted}${(error as Error).message}`, { cause: error });
   }
 }

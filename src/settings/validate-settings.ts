@@ -79,19 +79,15 @@ function validateComponents({ app, watcher, webhookSecret }: Settings): readonly
   return webhookSecret === "" ? [newMissingProblem(message)] : [];
 }
 
-function validateWorkloads({
-  workloadWorkspaces,
-  rancherUrl,
-  rancherTokenFile,
-  workloadKubeconfig,
-}: Settings): readonly SettingProblem[] {
+function validateWorkloads(settings: Settings): readonly SettingProblem[] {
+  const { workloadWorkspaces, rancherUrl, rancherTokenFile, workloadKubeconfig } = settings;
   if (rancherTokenFile !== "" && workloadKubeconfig !== "")
     return [newConflictProblem("--rancher-token-file and --workload-kubeconfig are both set. Set only one of them.")];
   if (rancherTokenFile !== "" && rancherUrl === "")
     return [newMissingProblem("--rancher-token-file requires the Rancher URL. Set --rancher-url.")];
-  if (rancherTokenFile + workloadKubeconfig !== "" && workloadWorkspaces.length === 0)
+  if ((rancherTokenFile !== "" || workloadKubeconfig !== "") && workloadWorkspaces.length === 0)
     return [newMissingProblem("Reading workloads requires at least one workspace. Add --workload-workspace=fleet-default.")];
-  if (rancherUrl + workloadKubeconfig === "" && workloadWorkspaces.length > 0)
+  if (rancherUrl === "" && workloadKubeconfig === "" && workloadWorkspaces.length > 0)
     return [
       newMissingProblem(
         "--workload-workspace requires access to the downstream clusters. Set --rancher-url or --workload-kubeconfig.",

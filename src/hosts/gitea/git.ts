@@ -22,7 +22,8 @@ export function createGiteaGit(repository: GiteaRepository, defaultBranch: strin
     numberPrefix: hosts.gitea.numberPrefix,
     // Gitea's compare API returns the same response for equal and for unrelated commits.
     async relation(base, head) {
-      const [isAhead, isBehind] = [await hasCommitsNotIn(repository, head, base), await hasCommitsNotIn(repository, base, head)];
+      const isAhead = await hasCommitsNotIn(repository, head, base);
+      const isBehind = await hasCommitsNotIn(repository, base, head);
       if (isAhead) return { relation: isBehind ? "diverged" : "ahead", commits: [] };
       return { relation: isBehind ? "behind" : "same", commits: [] };
     },
@@ -58,16 +59,9 @@ async function fetchDiff(repository: GiteaRepository, sha: string): Promise<read
 /** True if `sha` contains a commit that `other` does not. */
 async function hasCommitsNotIn(repository: GiteaRepository, sha: string, other: string): Promise<boolean> {
   try {
-    return (
-      (
-        await repository.api.get(`${repository.root}/commits`, responses.commits, {
-          sha,
-          not: other,
-          limit: "1",
-          ...plainCommitsQuery,
-        })
-      ).length > 0
-    );
+    const query = { sha, not: other, limit: "1", ...plainCommitsQuery };
+    const commits = await repository.api.get(`${repository.root}/commits`, responses.commits, query);
+    return commits.length > 0;
   } catch (error) {
     throw await refineGiteaError(error, repository, sha, other);
   }

@@ -27,13 +27,18 @@ export async function refineGiteaError(
   ...shas: readonly string[]
 ): Promise<unknown> {
   if (!isResponseError(error, 500) && !isResponseError(error, 404)) return error;
+  return (await hasUnknownCommit(repository, shas)) ? error.withMeaning("unknownCommit") : error;
+}
+
+/** True if the repository exists, but one of the commits does not. */
+async function hasUnknownCommit(repository: GiteaRepository, shas: readonly string[]): Promise<boolean> {
   try {
     const commits = await Promise.all(shas.map((it) => fetchGiteaCommit(repository, it).catch(nullIfMissing)));
-    if (!commits.includes(null)) return error;
+    if (!commits.includes(null)) return false;
     await repository.api.get(repository.root, responses.repository);
-    return error.withMeaning("unknownCommit");
+    return true;
   } catch {
-    // Only the first error shows whether a write may have arrived.
-    return error;
+    // The caller must keep its original error, because only that shows whether a write may have arrived.
+    return false;
   }
 }

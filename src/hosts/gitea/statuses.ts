@@ -12,14 +12,11 @@ export function createGiteaStatuses(repository: GiteaRepository): HostStatuses {
   const { api, root } = repository;
   async function* listStatuses(sha: string): AsyncIterable<ListedStatus> {
     try {
-      for await (const { id, context, status, description, target_url } of api.list(
-        root + encodePath`/commits/${sha}/status`,
-        responses.statuses,
-      ))
-        yield {
-          id,
-          status: { context, state: states.find((it) => it === status) ?? "error", description, targetUrl: target_url },
-        };
+      const statuses = api.list(root + encodePath`/commits/${sha}/status`, responses.statuses);
+      for await (const { id, context, status, description, target_url } of statuses) {
+        const state = states.find((it) => it === status) ?? "error";
+        yield { id, status: { context, state, description, targetUrl: target_url } };
+      }
     } catch (error) {
       throw await refineGiteaError(error, repository, sha);
     }

@@ -38,7 +38,7 @@ export class AccountClients {
     this.#source = source;
   }
 
-  /** A null account means Signalman's own. Throws SecretMissingError, UnusableSecretError, and what `secret` throws. */
+  /** A null account means Signalman's own. Throws SecretMissingError, UnusableSecretError, and what `readSecret` throws. */
   async getClients(account: HostAccount | null, signal: AbortSignal): Promise<GitHubClients> {
     if (account === null) return this.#own;
     const secrets = await readAccount(account, new ValidatingSecretReader(this.#source, signal));

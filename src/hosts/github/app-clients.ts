@@ -90,7 +90,7 @@ export class AppClients implements GitHubClients {
     return id;
   }
 
-  /** Throws NotInstalledError, or Octokit's RequestError. */
+  /** `hasSelection`: it covers only selected repositories. Throws NotInstalledError, or Octokit's RequestError. */
   async findInstallation({ owner, name }: Repository, signal: AbortSignal): Promise<{ id: number; hasSelection: boolean }> {
     const app = await this.#probot.auth();
     try {

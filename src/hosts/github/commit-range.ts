@@ -16,6 +16,7 @@ export async function fetchCommitRange(github: GitHubContext, base: string, head
   try {
     const first = await fetchPage(github, basehead, 1);
     const pages = Math.ceil(first.total / commitsInPage);
+    // Of a longer range, only the last pages are read. The first page is then dropped, unless they follow it directly.
     const from = Math.max(2, pages - limits.rangeCommitsMax / commitsInPage + 1);
     const commits = from > 2 ? [] : [...first.commits];
     for (let number = from; number <= pages; number += 1) commits.push(...(await fetchPage(github, basehead, number)).commits);
@@ -28,7 +29,7 @@ export async function fetchCommitRange(github: GitHubContext, base: string, head
 
 /** True if the history was rewritten from its root. GitHub reports that as a 404 with a distinct message (github-facts §1.6). */
 export function hasNoCommonAncestor(error: unknown): boolean {
-  return getOctokitStatus(error) === 404 && /no common ancestor/i.test(getErrorMessage(error));
+  return getOctokitStatus(error) === 404 && error instanceof Error && /no common ancestor/i.test(error.message);
 }
 
 /** Converts a comparison's commits to nodes of the commit graph. Skips commits that have no `parents` field. */
@@ -55,8 +56,4 @@ async function fetchPage(
   });
   const commits = data.commits.flatMap((it) => toCommitNodes([it]).map((node) => ({ ...node, message: it.commit.message })));
   return { total: data.total_commits, commits };
-}
-
-function getErrorMessage(error: unknown): string {
-  return error instanceof Error ? error.message : "";
 }

@@ -26,18 +26,23 @@ export function classifyGitHubError(error: unknown, now: number): HostFailure {
     return classifyGraphqlError(error, { errors, headers: headers ?? {} }, now);
   const responseHeaders = response?.headers ?? {};
   if (typeof status !== "number" || status >= 500) {
-    const reason =
-      typeof status === "number" && response !== undefined
-        ? `GitHub ${status}: ${formatHostError(error)}`
-        : formatHostError(error);
+    const prefix = typeof status === "number" && response !== undefined ? `GitHub ${status}: ` : "";
+    const reason = prefix + formatHostError(error);
     // Wait even after our own timeout: connecting may have been slow, and GitHub counts from when the request arrived.
     return { kind: "lost", mayHaveArrived: !isNeverSent(error), settledMs: now + limits.unknownOutcomeMs, reason };
   }
   const reason = `GitHub ${status}: ${formatHostError(error)}`;
   const untilMs = getRateLimitEndMs({ status, headers: responseHeaders, reason }, now);
-  return untilMs > 0
-    ? { kind: "limited", untilMs, ...(responseHeaders[overBudgetHeader] !== undefined && { isOverBudget: true }), reason }
-    : { kind: "refused", status, ...getRejectionScope(status, reason), reason: addRemedy(reason, { status, responseHeaders }) };
+  if (untilMs > 0) {
+    const isOverBudget = responseHeaders[overBudgetHeader] !== undefined;
+    return { kind: "limited", untilMs, ...(isOverBudget && { isOverBudget }), reason };
+  }
+  return {
+    kind: "refused",
+    status,
+    ...getRejectionScope(status, reason),
+    reason: addRemedy(reason, { status, responseHeaders }),
+  };
 }
 
 /** Only GitHub's message distinguishes these rejections from others with the same status (github-facts §1.1, §1.4). */

@@ -34,7 +34,7 @@ export function pollMissedHooks({ probot, clock, reruns, isLeader, onProblem }: 
   const clicks = new Map<string, { readonly delivery: HookDelivery; isHandled: boolean }>();
   /** The start time of the last poll that read all of its pages. */
   let listedMs = -Infinity;
-  const list = async (app: App) => {
+  const collectClicks = async (app: App) => {
     const startedMs = clock.now();
     for await (const delivery of listDeliveriesSince(app, Math.max(startedMs - hookMaxAgeMs, listedMs - overlapMs))) {
       if (isRerun(delivery) && !clicks.has(delivery.guid)) clicks.set(delivery.guid, { delivery, isHandled: false });
@@ -49,7 +49,7 @@ export function pollMissedHooks({ probot, clock, reruns, isLeader, onProblem }: 
     const app = await probot.auth();
     await reruns.refresh(probot).catch(onProblem);
     try {
-      if (reruns.isPossible) await list(app);
+      if (reruns.isPossible) await collectClicks(app);
     } catch (error) {
       reruns.handleListError(error);
       onProblem(error);

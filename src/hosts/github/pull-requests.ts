@@ -95,9 +95,9 @@ const pullRequestsInQuery = 20;
 
 /** Adds the commits of the source branch to the last commit of each squash or rebase. */
 async function addBranchCommits(github: GitHubContext, commits: readonly FoundCommit[]): Promise<readonly FoundCommit[]> {
-  const getNumbers = ({ sha, parents, pullRequest }: FoundCommit) =>
-    parents.length === 1 && pullRequest?.mergeCommit === sha && pullRequest.headSha !== sha ? [pullRequest.number] : [];
-  const numbers = commits.flatMap(getNumbers);
+  const getRewrittenNumber = ({ sha, parents, pullRequest }: FoundCommit) =>
+    parents.length === 1 && pullRequest?.mergeCommit === sha && pullRequest.headSha !== sha ? pullRequest.number : null;
+  const numbers = commits.flatMap((it) => getRewrittenNumber(it) ?? []);
   const responses: Record<string, BranchCommitsResponse | null> = {};
   for (let start = 0; start < numbers.length; start += pullRequestsInQuery) {
     const selections = numbers
@@ -108,12 +108,13 @@ async function addBranchCommits(github: GitHubContext, commits: readonly FoundCo
     Object.assign(responses, await queryRepository(github, selections.join(" ")));
   }
   return commits.map((it) => {
-    const ownCommits = responses[`p${getNumbers(it).join("")}`]?.commits.nodes.flatMap((node) =>
-      node
-        ? [{ sha: node.commit.oid, message: node.commit.message, parents: node.commit.parents.nodes.map(({ oid }) => oid) }]
-        : [],
-    );
-    return ownCommits === undefined ? it : { ...it, ownCommits };
+    const number = getRewrittenNumber(it);
+    const response = number === null ? null : responses[`p${number}`];
+    if (!response) return it;
+    const ownCommits = response.commits.nodes
+      .flatMap((node) => node?.commit ?? [])
+      .map(({ oid, message, parents }) => ({ sha: oid, message, parents: parents.nodes.map((parent) => parent.oid) }));
+    return { ...it, ownCommits };
   });
 }
 

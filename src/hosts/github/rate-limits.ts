@@ -62,11 +62,12 @@ export class RateLimits {
     const isHourly = !headers.has("retry-after") && headers.get("x-ratelimit-remaining") === "0";
     const { exhaustedUntilMs } = before;
     const countedBefore = now < (before.hourly?.resetMs ?? 0) ? before.routineCount : 0;
+    const isSecondaryLimit = !isHourly && untilMs !== 0;
+    const { pausedUntilMs, pauses } = isSecondaryLimit ? extendPause(before, { untilMs, now }) : before;
     this.#owners.delete(owner);
     this.#owners.set(owner, {
-      ...(isHourly || untilMs === 0
-        ? { pausedUntilMs: before.pausedUntilMs, pauses: before.pauses }
-        : extendPause(before, { untilMs, now })),
+      pausedUntilMs,
+      pauses,
       exhaustedUntilMs: isHourly
         ? { ...exhaustedUntilMs, [resource]: Math.max(exhaustedUntilMs[resource], untilMs) }
         : exhaustedUntilMs,

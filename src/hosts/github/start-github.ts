@@ -58,17 +58,10 @@ export async function startGitHub(options: StartGitHubOptions): Promise<GitHubSe
   return { clients: await connect(own), isOwnHost, connect, hooks: null };
 }
 
+type TransportParams = Omit<GitHubConnection, "credentials"> & Required<Pick<ThrottledFetchOptions, "limitScope">>;
+
 /** The base URL, hosts and `fetch` of a connection. Each account is throttled separately, because it has its own rate limits. */
-function createTransport(
-  {
-    apiUrl,
-    sshHost,
-    ca,
-    name,
-    limitScope,
-  }: Omit<GitHubConnection, "credentials"> & Required<Pick<ThrottledFetchOptions, "limitScope">>,
-  options: StartGitHubOptions,
-) {
+function createTransport({ apiUrl, sshHost, ca, name, limitScope }: TransportParams, options: StartGitHubOptions) {
   const { settings, clock, metrics, fetch = globalThis.fetch, guardedFetch } = options;
   const isOwn = apiUrl === "";
   const { apiUrl: baseUrl, hosts } = isOwn ? getOwnGitHubUrls(settings) : addSshHost(getGitHubUrlsByApi(apiUrl), sshHost);

@@ -101,11 +101,8 @@ function createCommitApi(project: GitLabProject): CommitApi {
     hidesPromotions: false,
     pageSize: 100,
     async *listRecent() {
-      for await (const it of listMergeRequests(project, "/merge_requests", {
-        state: "merged",
-        order_by: "updated_at",
-        sort: "desc",
-      })) {
+      const query = { state: "merged", order_by: "updated_at", sort: "desc" };
+      for await (const it of listMergeRequests(project, "/merge_requests", query)) {
         const updatedMs = Date.parse(it.updated_at ?? "") || Number.MAX_SAFE_INTEGER;
         yield { request: toMergedRequest(it, getLandedCommit(it) ?? ""), updatedMs, isUncertain: it.merge_commit_sha === null };
       }

@@ -188,7 +188,8 @@ async function addRebasedCommits(
       const { number, headSha } = request.pullRequest;
       const isOneCommit = headSha === last.sha && getRequestsEndingAt(last.parents[0]).some((it) => it.target === request.target);
       // A fast-forward can end with a merge commit too.
-      if (isOneCommit || (last.parents.length > 1 && headSha !== last.sha)) continue;
+      const isTrueMerge = last.parents.length > 1 && headSha !== last.sha;
+      if (isOneCommit || isTrueMerge) continue;
       const ownCommits = await loadBranchCommits(request);
       branchCommits.set(number, ownCommits);
       for (const sha of findRebasedCommits(ownCommits, last, commits)) requests.get(sha)?.unshift(request);
@@ -204,7 +205,7 @@ async function addRebasedCommits(
 async function addRebasedStacks(
   requests: Map<string, MergedRequest[]>,
   branchCommits: ReadonlyMap<number, readonly ListedCommit[]>,
-  { host, cached, loadBranchCommits }: Pick<LookupContext, "host" | "cached" | "own">,
+  { host, cached, loadBranchCommits }: Pick<LookupContext, "host" | "cached" | "loadBranchCommits">,
 ): Promise<void> {
   for (const [number, commits] of branchCommits) {
     const found = commits.map(({ sha }) => requests.get(sha) ?? []);
@@ -239,9 +240,10 @@ function findRebasedCommits(
     line.push(it);
   const subjects = line.map(getSubject);
   // If the branch had merges, git puts its commits in another order than that of the host's list.
-  const hasAll = subjects.toSorted().join("\n") === originals.toSorted().join("\n");
-  const end = hasAll ? -1 : subjects.findIndex((it, index) => it !== originals[index]);
-  return line.slice(1, end === -1 ? undefined : end).map((it) => it.sha);
+  const hasSameSubjects = subjects.toSorted().join("\n") === originals.toSorted().join("\n");
+  const firstMismatch = hasSameSubjects ? -1 : subjects.findIndex((it, index) => it !== originals[index]);
+  const rebased = firstMismatch === -1 ? line : line.slice(0, firstMismatch);
+  return rebased.slice(1).map((it) => it.sha);
 }
 
 function getSubject({ message }: ListedCommit): string {

@@ -24,8 +24,9 @@ export function parseGitDiff(text: string): readonly FileDiff[] | null {
 function parseFileSection(section: string): FileDiff {
   const [names = "", ...headers] = (section.split("\n@@", 1)[0] ?? "").split("\n");
   const header = (name: string) => headers.find((it) => it.startsWith(name))?.slice(name.length);
-  const [movedFrom, movedTo, copiedTo] = [header("rename from "), header("rename to "), header("copy to ")];
-  const to = movedTo ?? copiedTo;
+  const movedFrom = header("rename from ");
+  const copiedTo = header("copy to ");
+  const to = header("rename to ") ?? copiedTo;
   // The names may contain spaces. Unless the file was moved they have equal length, "a/PATH b/PATH", so split in the middle.
   const path = to === undefined ? unquotePath(names.slice((names.length + 1) / 2)).slice("b/".length) : unquotePath(to);
   const isBinary = (header("Binary files ") ?? header("GIT binary patch")) !== undefined;

@@ -22,6 +22,7 @@ export function assignPullRequests(candidates: readonly Candidate[], branch: str
   const shas = new Set(commits.map((it) => it.sha));
   const all = commits.flatMap((it) => it.requests);
   const targets = new Set(all.map((it) => it.target));
+  // `branch`, and every branch that was merged into it, directly or not. The loop also visits the entries that it adds.
   const upstreamBranches = new Set([branch]);
   for (const target of upstreamBranches) for (const it of all) if (it.target === target) upstreamBranches.add(it.source);
   return commits.map(({ requests, ...commit }) => {

@@ -33,6 +33,7 @@ export class BundleFiles {
     this.#resources = new Map(named);
   }
 
+  /** Counts work against `stepsMax`, and throws if that is exceeded. */
   spend(steps: number): void {
     if ((this.#stepsLeft -= steps) < 0) throw new Error("the Bundle takes too long to read");
   }

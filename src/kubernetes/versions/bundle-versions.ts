@@ -23,7 +23,7 @@ import { findKustomization, applyKustomization } from "./kustomize.ts";
 import { isOnlyConfiguration } from "./only-configuration.ts";
 import { type Variant, computeVariantDigests } from "./variant-digests.ts";
 
-/** The clusters of further variants show no versions. */
+/** A variant is a combination of chart, kustomize folder and overlays. Variants above this limit show no versions. */
 const variantsMax = 20;
 const subfoldersMax = 1_000;
 const jobImagesMax = 12;
@@ -88,18 +88,19 @@ function readRecordedVersions(list: unknown): readonly Version[] {
     .map(toObject)
     .flatMap(({ kind, name, version }) => {
       if (kind === "chart") return toChartVersion({ name, version });
-      return (
-        toImageVersion(parseImageReference([name, version].map(toName).join(/^sha\d+:/.test(toName(version)) ? "@" : ":"))) ?? []
-      );
+      const separator = /^sha\d+:/.test(toName(version)) ? "@" : ":";
+      return toImageVersion(parseImageReference(toName(name) + separator + toName(version))) ?? [];
     });
   return normalizeVersions(versions);
 }
 
 function readVariants(spec: RawObject, resources: readonly unknown[], name: string) {
-  const [files, targets] = [new BundleFiles(resources), toArray(spec["targets"])];
+  const files = new BundleFiles(resources);
+  const targets = toArray(spec["targets"]).map(toObject);
   const dedupe = (all: readonly RawObject[]) => [...new Map(all.map((it) => [computeVariant(it), it]))].slice(0, variantsMax);
   // Most targets are equal, and merging each one would process the Bundle's options again.
-  const variantOptions = dedupe(dedupe([{}, ...targets.map(toObject)]).map(([, target]) => mergeTargetOptions(spec, target)));
+  const distinctTargets = dedupe([{}, ...targets]);
+  const variantOptions = dedupe(distinctTargets.map(([, target]) => mergeTargetOptions(spec, target)));
   const isOverridden = hasHelmValues(spec);
   const variants = variantOptions.map(([key, { helm, kustomize, yaml }]): Variant => ({
     key,
@@ -114,12 +115,12 @@ function readVariants(spec: RawObject, resources: readonly unknown[], name: stri
   return {
     versions: read.map((it) => [it.key, it.versions] as const),
     jobImages: findJobOnlyImages(read.flatMap((it) => it.containers)),
-    ownFiles: isAllRead ? emptyOnError(() => [hashOwnFiles(new BundleFiles(resources))])[0] : undefined,
+    ownFiles: isAllRead ? tryRead(() => hashOwnFiles(new BundleFiles(resources))) : undefined,
     below: name === "" ? [] : listSubfolders(files).map((it) => computeBundleName(name, it)),
-    taggedImage: isAllRead && readGitValuesScope(spec) && emptyOnError(() => [findSharedTaggedImage(variants, files)])[0],
-    isConfiguration: isAllRead && emptyOnError(() => [isOnlyConfiguration(files)])[0],
+    taggedImage: isAllRead && readGitValuesScope(spec) && tryRead(() => findSharedTaggedImage(variants, files)),
+    isConfiguration: isAllRead && tryRead(() => isOnlyConfiguration(files)),
     // Use a new BundleFiles, because reading the versions may have exhausted the work budget.
-    digests: emptyOnError(() => computeVariantDigests(variants, new BundleFiles(resources))),
+    digests: tryRead(() => computeVariantDigests(variants, new BundleFiles(resources))) ?? [],
   };
 }
 
@@ -182,25 +183,25 @@ function readVariantVersions(
     if (files.has(joinPath(folder, "kustomization.yaml"))) return applyKustomization(folder, chartContainers ?? [], files);
     return chartContainers ?? readPlainContainers(files, overlays);
   };
-  const declaredCharts = emptyOnError(() => (chart === null ? [] : readDeclaredCharts(chart, files)));
-  const found = emptyOnError(readContainers);
+  const declaredCharts = chart === null ? [] : (tryRead(() => readDeclaredCharts(chart, files)) ?? []);
+  const found = tryRead(readContainers) ?? [];
   const chartObjects = found
     .filter((it) => it.isChart)
     .map(({ image: { name, tag } }) => ({ name, version: isExactVersion(tag) ? tag : "" }));
-  const versions = normalizeVersions([
-    ...[...declaredCharts, ...chartObjects].flatMap(toChartVersion),
-    ...found.flatMap((it) => (it.isChart !== true && it.image.name !== "" && toImageVersion(it.image)) || []),
-  ]);
+  const charts = [...declaredCharts, ...chartObjects];
+  const images = found.filter((it) => it.isChart !== true && it.image.name !== "").map((it) => it.image);
+  const versions = normalizeVersions([...charts.flatMap(toChartVersion), ...images.flatMap((it) => toImageVersion(it) ?? [])]);
   // If a chart's version is unknown, the version of a helper image would be mistaken for the app's.
-  const areChartsKnown = [...declaredCharts, ...chartObjects].every((it) => it.version !== "");
+  const areChartsKnown = charts.every((it) => it.version !== "");
   return { versions: areChartsKnown ? versions : filterByAppName(source.name, versions), containers: found };
 }
 
-function emptyOnError<Found>(read: () => readonly Found[]): readonly Found[] {
+/** undefined if `read` throws, which means that the result is not certain or the Bundle is too large. */
+function tryRead<Result>(read: () => Result): Result | undefined {
   try {
     return read();
   } catch {
-    return [];
+    return undefined;
   }
 }
 

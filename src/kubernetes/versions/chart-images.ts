@@ -31,19 +31,18 @@ export function readChartImages(
  */
 export function findTaggedImage(folder: string, files: BundleFiles): TaggedImage | undefined {
   if (hasSubcharts(folder, files)) return undefined;
-  const [certain, byDefault] = [
-    createTermReader(folder, { files, isOverridden: true }),
-    createTermReader(folder, { files, isOverridden: false }),
-  ];
+  const readWithoutValues = createTermReader(folder, { files, isOverridden: true });
+  const readWithDefaults = createTermReader(folder, { files, isOverridden: false });
   const lines = listChartTemplates(folder, files).flatMap((it) => files.readText(it).match(/(?<=image"?:).{0,300}/gi) ?? []);
   files.spend(lines.length * 30);
-  const unresolved = lines.filter((it) => !renderLine(it, certain));
+  const unresolved = lines.filter((it) => !renderLine(it, readWithoutValues));
+  // The part before the tag: "{{ .Values.repository }}" in "{{ .Values.repository }}:{{ .Values.tag }}".
   const [nameTemplate, ...others] = new Set(
     unresolved.map((it) => /^["']?(.+):\{\{[^{}]*tag\b[^{}]*\}\}["']?$/i.exec(it.trim())?.[1]),
   );
   if (nameTemplate === undefined || others.length > 0) return undefined;
-  const name = renderLine(nameTemplate, byDefault);
-  return name ? { name, ...(renderLine(nameTemplate, certain) === null && { isDefault: true }) } : undefined;
+  const name = renderLine(nameTemplate, readWithDefaults);
+  return name ? { name, ...(renderLine(nameTemplate, readWithoutValues) === null && { isDefault: true }) } : undefined;
 }
 
 export function hasSubcharts(folder: string, files: BundleFiles): boolean {
@@ -80,7 +79,9 @@ function getOwnField(object: RawObject, key: string): unknown {
 }
 
 function findImages(template: string, read: TermReader, files: BundleFiles): readonly string[] {
+  // "ontainers:" matches both `containers:` and `initContainers:`.
   if (!template.includes("ontainers:")) return [];
+  // Remove the template's comments: {{/* … */}}.
   const [first = "", ...commented] = template.split(/\{\{-? ?\/\*/);
   const text = first + commented.map((it) => it.slice(it.indexOf("*/") + 2)).join("");
   /** For each open block, whether it and all enclosing blocks are certain to be rendered. */
@@ -106,6 +107,7 @@ function isConditionTrue(condition: string, read: TermReader): boolean {
 }
 
 function renderLine(line: string, read: TermReader): string | null {
+  // The parts alternate between plain text and the content of an action.
   const parts = line.split(/\{\{-?|-?\}\}/).map((it, index) => (index % 2 === 0 ? it : evaluatePipeline(it, read)));
   if (parts.includes(null)) return null;
   const [scalar = ""] = parts.join("").split(" #", 1);

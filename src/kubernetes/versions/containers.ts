@@ -15,12 +15,13 @@ export interface Container {
 
 /** The containers of the manifests in a file. Only documents that may contain containers are parsed. */
 export function parseContainers(text: string, files: BundleFiles): readonly Container[] {
-  const mayHaveContainers = (it: string) =>
-    /ontainers"?:/.test(it) && it.includes("image") && !/^kind: CustomResourceDef/m.test(it);
+  // "ontainers" matches both `containers` and `initContainers`.
+  const mayHaveContainers = (it: string) => /ontainers"?:/.test(it) && it.includes("image");
   const mayBeChart = (it: string) => it.includes("helm.cattle.io/") && /kind"?: *["']?HelmChart\b/.test(it);
+  const isCrd = (it: string) => /^kind: CustomResourceDef/m.test(it);
   const objects = files
     .splitDocuments(text)
-    .filter((it) => mayHaveContainers(it) || (mayBeChart(it) && !/^kind: CustomResourceDef/m.test(it)))
+    .filter((it) => (mayHaveContainers(it) || mayBeChart(it)) && !isCrd(it))
     .map((it) => toObject(files.parse(it)));
   const found = objects
     .flatMap((it) => (it["kind"] === "List" ? toArray(it["items"]).map(toObject) : [it]))
@@ -46,12 +47,12 @@ function getContainers({ apiVersion, kind, metadata, spec }: RawObject): readonl
     .map((it) => ({ workload, name: toName(it["name"]), image: parseImageReference(toName(it["image"])) }));
 }
 
+/** Matches a `$patch` directive, or a JSON patch whose path is a list of containers, one container, or its image. */
+const opaquePatch = /\$patch|path"?: *["']?\/spec(?:\/\w+){0,4}\/\w*ontainers(?:\/[\d-]+(?:\/image)?)?["']?\s*(?:[,}]|$)/m;
+
 /** Applies a strategic merge patch. Throws for any other patch that may change or remove an image. */
 export function applyContainerPatch(containers: readonly Container[], patch: string, files: BundleFiles): readonly Container[] {
-  const isOpaque = /\$patch|path"?: *["']?\/spec(?:\/\w+){0,4}\/\w*ontainers(?:\/[\d-]+(?:\/image)?)?["']?\s*(?:[,}]|$)/m.test(
-    patch,
-  );
-  if (isOpaque) throw new Error("a patch may change any image");
+  if (opaquePatch.test(patch)) throw new Error("a patch may change any image");
   const workloads = new Set(containers.map((it) => it.workload));
   // An overlay's patch applies to the file of the same name, and need not name the workload if that file has only one.
   const [only = ""] = workloads.size === 1 ? workloads : [];

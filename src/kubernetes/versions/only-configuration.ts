@@ -29,8 +29,8 @@ const noOutputLine = /^(?:#.*|\{\{-? ?(?:if|else|end|range|with)\b[^{}]*\}\})?$/
 export function isOnlyConfiguration(files: BundleFiles): boolean {
   let hasManifests = false;
   for (const name of files.names) {
-    const [folder, base] = [posix.dirname(name), posix.basename(name)];
-    if (base === "Chart.yaml") {
+    const folder = posix.dirname(name);
+    if (posix.basename(name) === "Chart.yaml") {
       if (hasSubcharts(folder, files)) return false;
     } else if (name === findKustomization(folder, files)) {
       if (!readsOnlyManifests(name, files)) return false;
@@ -67,6 +67,7 @@ function isEmpty(document: string): boolean {
 
 /** CRDs are too long to parse, and templates are not valid YAML. So only the lines without indentation are read. */
 function isPassive(document: string): boolean {
+  // "?/" stands for a missing, repeated or templated value. It matches no entry of `passiveKinds`.
   const field = (name: string) => {
     const [line = "", another] = document.match(new RegExp(`^${name}:.*`, "gm")) ?? [];
     return another === undefined ? (/^\w+: +["']?([\w./-]+)["']? *(?:#.*)?$/.exec(line)?.[1] ?? "?/") : "?/";

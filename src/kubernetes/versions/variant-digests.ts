@@ -27,16 +27,10 @@ export function computeVariantDigests(variants: readonly Variant[], files: Bundl
   });
   if (read.every((it) => it.own.length === names.length)) return [];
   const hashes = new Map(names.map((it) => [it, files.getHash(it)]));
-  const computeDigest = (own: readonly string[]) =>
-    hash(
-      "sha256",
-      own
-        .toSorted()
-        .map((it) => `${it} ${hashes.get(it)}`)
-        .join("\n"),
-      "base64url",
-    );
-  return read.map(({ key, own }) => [key, computeDigest(own).slice(0, 12)]);
+  return read.map(({ key, own }) => {
+    const lines = own.toSorted().map((it) => `${it} ${hashes.get(it)}`);
+    return [key, hash("sha256", lines.join("\n"), "base64url").slice(0, 12)];
+  });
 }
 
 function findUnusedFolders(

@@ -113,7 +113,8 @@ function resolveContext(cluster: ClusterRecord, kubeconfig: KubeConfig) {
   const [context] = names.flatMap((it) => kubeconfig.getContextObject(it) ?? []);
   if (context === undefined)
     throw new Error(`the kubeconfig has no context for this cluster. Add a context named ${names.join(" or ")}`);
-  const [server, user] = [kubeconfig.getCluster(context.cluster), kubeconfig.getUser(context.user)];
+  const server = kubeconfig.getCluster(context.cluster);
+  const user = kubeconfig.getUser(context.user);
   if (server === null || user === null)
     throw new AccessFileError(
       `the context ${context.name} refers to a cluster or user that is not in the kubeconfig. Add the missing entry`,

@@ -63,7 +63,8 @@ export class WorkloadReader {
       this.#problems.delete(cluster);
       return result;
     } catch (error) {
-      const [problem, failure] = [describeProblem(error), classifyReadFailure(error)];
+      const problem = describeProblem(error);
+      const failure = classifyReadFailure(error);
       if (signal.aborted) return { problem };
       onFailure?.(failure);
       if (this.#problems.get(cluster)?.failure !== failure) onProblem?.({ cluster, problem });
