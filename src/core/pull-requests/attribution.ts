@@ -58,12 +58,12 @@ export function attributeBundleChange(changed: ChangedBundle, candidates: readon
     };
     return { clusters, found: attributeByFiles({ ...changed, ...sides, stages }, candidates) };
   });
-  // A landing is "certain" only if it is so in each of its parts, so "possible" is sorted last and wins in the map.
-  const all = perPart
-    .flatMap((it) => [...it.found])
-    .sort(([, one], [, other]) => Number(one === "possible") - Number(other === "possible"));
+  // A landing is "certain" only if it is so in each of its parts, so "possible" comes last and wins in the map.
+  const all = perPart.flatMap((it) => [...it.found]);
+  const certain = all.filter(([, it]) => it === "certain");
+  const possible = all.filter(([, it]) => it === "possible");
   return {
-    attribution: new Map(all),
+    attribution: new Map([...certain, ...possible]),
     getChangedClusters: (entry) =>
       toClusterSelection(
         perPart.flatMap((it) => (it.found.has(entry) ? it.clusters : [])),
@@ -126,6 +126,7 @@ function attributeWithinFolder(entries: readonly Entry[], changed: ChangedBundle
   const listFiles = (entry: Entry) => listFilesInBundle(entry, { gitRepo, bundle }) ?? [];
   const forThisStage = filterOrAll(entries, (it) => inferStageOfFiles(listFiles(it), stages) !== "other");
   const isCertain = (entry: Entry) =>
+    // Equal hashes mean the same change, such as a cherry-pick and its original.
     forThisStage.every((it) => it.hashes === entry.hashes) ||
     inferStageOfFiles(listFiles(entry), stages) === "own" ||
     (getBundleDifference(changed) === "files" && listFiles(entry).some(isForAllStages));

@@ -73,9 +73,11 @@ export function locateEntryFiles({ pendingMatch, location }: Entry, { gitRepo, n
     listEnclosingFolders(folder)
       .map((it) => ({ folder: it, name: computeBundleName(gitRepo, it) }))
       .filter((it) => names.has(it.name));
-  const enclosing = folders.flatMap((folder) =>
-    [findEnclosingBundles(folder)].filter((it) => it.length > 0 || !isUndeployedFolder(folder)),
-  );
+  // For each folder: the bundles that contain it, the outermost first. A folder of documents outside all bundles is skipped.
+  const enclosing = folders.flatMap((folder) => {
+    const bundles = findEnclosingBundles(folder);
+    return bundles.length === 0 && isUndeployedFolder(folder) ? [] : [bundles];
+  });
   const inside = new Set(enclosing.flat().map((it) => it.name));
   const innermost = enclosing.map((it) => it.at(-1));
   const isOutside = innermost.includes(undefined);

@@ -42,7 +42,8 @@ export function computeBundleTags(
   const bundles = [...(targetBundles?.byName.values() ?? [])].filter((it) => it.values !== undefined);
   bundles.sort((one, other) => (one.facts.name < other.facts.name ? -1 : 1));
   const previousByName = new Map((stored?.ran ?? stored?.before)?.map((it) => [it.name, it]));
-  const edits = stored === undefined || stored.ran !== undefined ? undefined : stored.edits;
+  // Recorded tags (`ran`) include the edits already.
+  const edits = stored?.ran === undefined ? stored?.edits : undefined;
   return bundles.map((bundle) => {
     const { name } = bundle.facts;
     const { optionIds = [], parts, stage = target || gitRepo.app?.stage } = bundle.values ?? {};
@@ -94,13 +95,15 @@ interface TagContext {
 
 type PartWithOptions = BundlePart & Pick<TaggedOptions, "optionIds">;
 
+/** The tags of one part of a bundle: those that its clusters had before, with the edits applied. Empty if they are not known. */
 function computePartTags(part: PartWithOptions, context: TagContext): readonly Version[] {
   const { bundle, previous, edits } = context;
   // Equal options have equal values, on whichever clusters they were seen.
   const hasOptions = ({ optionIds }: TaggedOptions) =>
     part.optionIds.length > 0 && part.optionIds.every((it) => optionIds.includes(it));
   const same = previous?.parts?.find((it) => it.tags.length > 0 && hasOptions(it));
-  if (same !== undefined || edits === undefined) return (same ?? previous)?.tags ?? [];
+  if (same !== undefined) return same.tags;
+  if (edits === undefined) return previous?.tags ?? [];
   if (previous?.parts === undefined) return applyTagEdits(previous, part, { ...context, edits });
   const { parts } = bundle.values ?? {};
   const clusters = (bundle.clusters?.() ?? []).filter((it) => parts === undefined || findClusterPart(parts, it) === part);
@@ -110,6 +113,10 @@ function computePartTags(part: PartWithOptions, context: TagContext): readonly V
   return previousParts.map((it) => applyTagEdits(it, part, { ...context, edits })).find((it) => it.length > 0) ?? [];
 }
 
+/**
+ * The tags of a part after the edits. If none of its options changed, it keeps all its tags. If only some changed, it keeps the
+ * tags that no edit touches. If all changed, it also gets each added tag that is known to apply to it.
+ */
 function applyTagEdits(
   previous: TaggedOptions | undefined,
   part: PartWithOptions,

@@ -47,12 +47,14 @@ export function listEntrySettleTimesMs(
  * deleted Bundle disappears with its last cluster, although git still has the whole change.
  */
 export function hasLostClusters(entry: Entry, { byName }: TargetBundles): boolean {
-  const isLost = (bundle: TargetBundle | undefined) =>
-    bundle?.isUntargeted === true && listChangedClusters(entry, bundle).length === 0;
   if (!isEntryOpen(entry.state) || entry.impact !== "own") return false;
-  const isMissing = (name: string) => !byName.has(name) && entry.details.changes?.removed.some((it) => it.name === name) !== true;
-  const isGone = entry.state.wasDeployed === true && entry.content === "whole" && getEntryBundles(entry)?.some(isMissing);
-  return isGone === true || (getEntryBundles(entry) ?? [...byName.keys()]).some((it) => isLost(byName.get(it)));
+  const names = getEntryBundles(entry);
+  const isDeleted = (name: string) => !byName.has(name) && entry.details.changes?.removed.some((it) => it.name === name) !== true;
+  if (entry.state.wasDeployed === true && entry.content === "whole" && names?.some(isDeleted) === true) return true;
+  return (names ?? [...byName.keys()]).some((name) => {
+    const bundle = byName.get(name);
+    return bundle?.isUntargeted === true && listChangedClusters(entry, bundle).length === 0;
+  });
 }
 
 /**
@@ -62,7 +64,8 @@ export function hasLostClusters(entry: Entry, { byName }: TargetBundles): boolea
 export function hasLostChangedClusters(entry: Entry, { byName }: TargetBundles, seen: ReadonlyMap<string, BundleFacts>): boolean {
   if (!isEntryOpen(entry.state) || entry.content !== "whole") return false;
   return Object.entries(entry.places ?? {}).some(([name, places]) => {
-    const [bundle, before] = [byName.get(name), seen.get(name)];
+    const bundle = byName.get(name);
+    const before = seen.get(name);
     if (bundle?.isKnown !== true || !bundle.isOnTarget || bundle.facts.revision !== before?.revision) return false;
     return places?.stages.every((it) => before.stages?.includes(it)) === true && listChangedClusters(entry, bundle).length === 0;
   });

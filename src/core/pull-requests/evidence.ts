@@ -20,10 +20,10 @@ export function findBundlesByFiles(
   { gitRepo, bundles }: { readonly gitRepo: string; readonly bundles: readonly string[] },
 ): readonly string[] | undefined {
   const folders = entry.pendingMatch?.folders ?? [];
-  const hasOneBundle = bundles.length <= 1 && ledger.hasHadSeveralBundles !== true;
-  if (ledger.bundles?.length !== 0 || hasOneBundle || entry.location !== "inside" || folders.includes(anyFolder))
-    return undefined;
-  if (folders.every(isUndeployedFolder)) return undefined;
+  const hadNoClusters = ledger.bundles?.length === 0;
+  const hasSeveralBundles = bundles.length > 1 || ledger.hasHadSeveralBundles === true;
+  const hasKnownFolders = entry.location === "inside" && !folders.includes(anyFolder) && !folders.every(isUndeployedFolder);
+  if (!hadNoClusters || !hasSeveralBundles || !hasKnownFolders) return undefined;
   const folderBundles = new Set(folders.flatMap(listEnclosingFolders).map((it) => computeBundleName(gitRepo, it)));
   // The name of a bundle with its own `name:` does not reveal its folder, so the bundle could belong to any other app.
   return bundles.filter((it) => folderBundles.has(it));

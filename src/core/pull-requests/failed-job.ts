@@ -37,6 +37,7 @@ export function applyJobFailure(ledger: Ledger, job: FailedJob, numberPrefix: st
       return setEntryState(entry, { ...jobState, status: "failed", hasFailed: true, sharedWith }, ledger.version + 1);
     }
     const by = listOtherEntryNames(entry, culprits, numberPrefix) ?? listOtherUnreadableApps(entry, job);
+    // A blocked entry is reported again only if all that blocks it now is new.
     const isAlreadyRecorded = state.jobError !== undefined && (by?.some((it) => state.by?.includes(it)) ?? true);
     return isAlreadyRecorded
       ? entry

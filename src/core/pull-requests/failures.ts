@@ -57,13 +57,14 @@ export function markCulpritsFailed(ledger: Ledger, snapshots: readonly FailureSn
     return mapEntries(before, (entry) => {
       const { state, firstSuccess } = entry;
       if (!culprits.includes(entry)) return entry;
+      // Only a change that has run can have drifted.
       const failure = bundle?.failure && { ...bundle.failure, isDrift: firstSuccess && bundle.failure.isDrift };
-      // A failure that spreads or changes its cause gets no new version. It is sent with the next update of the rollout's text.
-      const hasSpread = failure !== undefined && failure.failed > (state.failure?.failed ?? Infinity);
-      if (state.status === "failed")
-        return hasSpread || hasOtherCause(entry, before, snapshot)
-          ? { ...entry, state: { ...state, ready, total, failure } }
-          : entry;
+      if (state.status === "failed") {
+        // A failure that spreads or changes its cause gets no new version. It is sent with the next update of the rollout's text.
+        const hasSpread = failure !== undefined && failure.failed > (state.failure?.failed ?? Infinity);
+        const isOutdated = hasSpread || hasOtherCause(entry, before, snapshot);
+        return isOutdated ? { ...entry, state: { ...state, ready, total, failure } } : entry;
+      }
       const failedFields = {
         status: "failed",
         hasFailed: true,
@@ -96,52 +97,42 @@ function hasOtherCause({ state, introducedBy }: Entry, { entries }: Ledger, { bu
   );
 }
 
-/**
- * Sets the entries that are still open after `markCulpritsFailed` to "heldUp", because the rollout of the ledger's commit fails.
- * If `bundleFailures` is not empty, an entry is blocked only by its own bundles. `isPartial`: see `isPartlyApplied`.
- */
-export function markEntriesBlocked(
-  ledger: Ledger,
-  {
-    rolloutFailure,
-    bundleFailures,
-    isPartial,
-  }: {
-    readonly rolloutFailure: FailureSnapshot;
-    readonly isPartial: boolean;
-    readonly bundleFailures: readonly FailureSnapshot[];
-  },
-  numberPrefix: string,
-): Ledger {
-  const present = listEntriesInScope(ledger, isPartial ? { ...rolloutFailure, onlyCommits: undefined } : rolloutFailure);
-  const failed = present.filter(
+interface BlockingFailures {
+  readonly rolloutFailure: FailureSnapshot;
+  /** If there are any, an entry is blocked only by the failures of its own bundles. */
+  readonly bundleFailures: readonly FailureSnapshot[];
+  /** See `isPartlyApplied`. */
+  readonly isPartial: boolean;
+}
+
+/** Sets the entries that are still open after `markCulpritsFailed` to "heldUp", because the rollout fails. */
+export function markEntriesBlocked(ledger: Ledger, failures: BlockingFailures, numberPrefix: string): Ledger {
+  const { rolloutFailure, bundleFailures, isPartial } = failures;
+  const inScope = listEntriesInScope(ledger, isPartial ? { ...rolloutFailure, onlyCommits: undefined } : rolloutFailure);
+  const failed = inScope.filter(
     ({ state, bundles }) => state.status === "failed" && (bundles === undefined || state.commit === rolloutFailure.commit),
   );
+  // If only one bundle fails, the rollout's text describes that failure already, so the entries need no copy.
+  const needsOwnFailure = isPartial || bundleFailures.length > 1;
   return mapEntries(ledger, (entry) => {
     const { state, bundles } = entry;
+    if (state.status !== "open" || !inScope.includes(entry)) return entry;
     const isPerBundle = (isPartial || bundleFailures.length > 0) && bundles !== undefined;
-    const snapshot = isPerBundle
-      ? bundleFailures.find((it) => bundles.includes(it.bundle?.name ?? "") && it.isUnaffected?.(entry) !== true)
-      : rolloutFailure;
-    if (snapshot === undefined || snapshot.isUnaffected?.(entry) === true || state.status !== "open" || !present.includes(entry))
-      return entry;
-    const { commit, ms, ready, total, offline, preexistingSinceMs, hasOpenChange, bundle } = snapshot;
-    const isPreexisting = preexistingSinceMs !== undefined;
-    if (!isPreexisting && !mayHaveChanged(entry)) return entry;
-    const cause = isPreexisting
-      ? { hasFailed: (hasOpenChange && bundles === undefined) || state.hasFailed }
-      : {
-          hasFailed: state.hasFailed,
-          by: listOtherEntryNames(
-            entry,
-            failed.filter((it) => !isPerBundle || sharesBundle(it, entry)),
-            numberPrefix,
-          ),
-        };
-    // If only one bundle fails, the rollout's text describes that failure already, so the entry needs no copy.
-    const failure =
-      isPartial || bundleFailures.length > 1 ? bundle?.failure && { ...bundle.failure, isDrift: undefined } : undefined;
-    return setEntryState(entry, { commit, ms, ready, total, offline, status: "heldUp", ...cause, failure }, ledger.version + 1);
+    const candidates = isPerBundle ? bundleFailures.filter((it) => bundles.includes(it.bundle?.name ?? "")) : [rolloutFailure];
+    const blocking = candidates.find((it) => it.isUnaffected?.(entry) !== true);
+    if (blocking === undefined) return entry;
+
+    const { commit, ms, ready, total, offline, preexistingSinceMs, hasOpenChange, bundle } = blocking;
+    const failure = needsOwnFailure ? bundle?.failure && { ...bundle.failure, isDrift: undefined } : undefined;
+    const blocked = { commit, ms, ready, total, offline, status: "heldUp", failure } as const;
+    if (preexistingSinceMs !== undefined) {
+      const mayBeBrokenToo = hasOpenChange && bundles === undefined;
+      return setEntryState(entry, { ...blocked, hasFailed: mayBeBrokenToo || state.hasFailed }, ledger.version + 1);
+    }
+    if (!mayHaveChanged(entry)) return entry;
+    const blockers = failed.filter((it) => !isPerBundle || sharesBundle(it, entry));
+    const by = listOtherEntryNames(entry, blockers, numberPrefix);
+    return setEntryState(entry, { ...blocked, hasFailed: state.hasFailed, by }, ledger.version + 1);
   });
 }
 
@@ -157,34 +148,38 @@ export function listEntriesInScope({ entries }: Ledger, { onlyCommits }: Failure
 
 /** The entries to blame for a failure: the suspects that match the failing bundle, narrowed to the most likely ones. */
 export function findFailureCulprits(ledger: Ledger, snapshot: FailureSnapshot): readonly Entry[] {
+  const inScope = listEntriesInScope(ledger, snapshot);
+  const matched = filterByFailingBundle(inScope, snapshot);
+  const isWholeRollout = snapshot.bundle === undefined && matched.length === inScope.length;
+  const lastChange = matched.findLast((it) => it.impact === "own")?.introducedBy ?? "";
+  const isSuspect = createSuspectTest(isWholeRollout ? ledger : { entries: matched, lastChange }, snapshot);
+  const isNewFailure = snapshot.preexistingSinceMs === undefined;
+  return selectLikeliestSuspects(matched.filter((it) => isSuspect(it) || (isNewFailure && mayLoseFixInRollback(it, ledger))));
+}
+
+/** The entries that may have changed what fails. */
+function filterByFailingBundle(entries: readonly Entry[], snapshot: FailureSnapshot): readonly Entry[] {
   const { bundle, commit, preexistingSinceMs } = snapshot;
-  const present = listEntriesInScope(ledger, snapshot);
-  const isMatched = ({ bundles, state }: Entry) =>
-    bundle === undefined || (bundles?.includes(bundle.name) ?? state.jobError === undefined);
-  const affected = present.filter((it) => snapshot.isUnaffected?.(it) !== true);
+  const affected = entries.filter((it) => snapshot.isUnaffected?.(it) !== true);
+  if (bundle === undefined) return affected;
+  // An entry without a list of bundles may have changed any bundle, unless a failed Job blocks it.
+  const isMatched = ({ bundles, state }: Entry) => bundles?.includes(bundle.name) ?? state.jobError === undefined;
   // Fleet also redeploys a bundle when only another variant's files have changed, and that deployment can fail too.
   const isExplained = affected.some((it) => it.introducedBy === commit && isMatched(it) && mayHaveChanged(it));
-  const isRedeployed = preexistingSinceMs === undefined && bundle?.isChanged === true && !isExplained;
-  const matched = affected.filter((it) => isMatched(it) || (isRedeployed && changesNoBundle(it) && it.introducedBy === commit));
-  const lastChange = matched.findLast((it) => it.impact === "own")?.introducedBy ?? "";
-  const isWholeRollout = bundle === undefined && matched.length === present.length;
-  const isSuspect = createSuspectTest(isWholeRollout ? ledger : { entries: matched, lastChange }, snapshot);
-  const suspects = matched.filter(
-    (it) => isSuspect(it) || (preexistingSinceMs === undefined && mayLoseFixInRollback(it, ledger)),
-  );
-  // An overwritten change is a suspect only if all suspects are overwritten. Even then, changes that were blocked come last.
+  const isRedeployed = preexistingSinceMs === undefined && bundle.isChanged && !isExplained;
+  return affected.filter((it) => isMatched(it) || (isRedeployed && changesNoBundle(it) && it.introducedBy === commit));
+}
+
+/** Each filter applies only if it leaves at least one suspect. */
+function selectLikeliestSuspects(suspects: readonly Entry[]): readonly Entry[] {
   const effective = suspects.filter((it) => !changesNoBundle(it));
-  const notOverwritten = filterOrAll(
-    filterOrAll(effective, (it) => !isOverwritten(it) || it.state.status !== "heldUp"),
-    (it) => !isOverwritten(it),
-  );
+  if (effective.length === 0) return suspects;
+  // An overwritten change is a suspect only if all suspects are overwritten. Even then, changes that were blocked come last.
+  const notBlocked = filterOrAll(effective, (it) => !isOverwritten(it) || it.state.status !== "heldUp");
+  const notOverwritten = filterOrAll(notBlocked, (it) => !isOverwritten(it));
   // A file outside all apps may be shared by them. But a change in the bundle's own folder is the more likely cause.
-  const byLikelihood = [
-    notOverwritten.filter(isCertainCause),
-    notOverwritten.filter((it) => it.location === "inside"),
-    notOverwritten,
-  ];
-  return byLikelihood.find((it) => it.length > 0) ?? suspects;
+  const inOwnFolder = filterOrAll(notOverwritten, (it) => it.location === "inside");
+  return filterOrAll(inOwnFolder, isCertainCause);
 }
 
 /** Returns a predicate for the entries that may have caused the failure. */

@@ -115,15 +115,9 @@ export function findFoldersMovedOut(
   locate: FileLocator,
 ): readonly MovedFolder[] | undefined {
   const isInside = (path: string) => locate({ path, oldPath: path }) === "inside";
-
   const movedOut = (files ?? []).filter((it) => it.path !== it.oldPath && isInside(it.oldPath) && !isInside(it.path));
-  const moves = [...new Map(movedOut.map((it) => [getParentFolder(it.oldPath) || ".", getParentFolder(it.path) || "."]))].map(
-    ([from, to]) => ({
-      from,
-      to,
-    }),
-  );
-  return moves.length === 0
-    ? undefined
-    : moves.sort((one, other) => one.from.length - other.from.length).slice(0, movedFoldersMax);
+  if (movedOut.length === 0) return undefined;
+  const newFolders = new Map(movedOut.map((it) => [getParentFolder(it.oldPath) || ".", getParentFolder(it.path) || "."]));
+  const moves = [...newFolders].map(([from, to]) => ({ from, to }));
+  return moves.sort((one, other) => one.from.length - other.from.length).slice(0, movedFoldersMax);
 }

@@ -41,10 +41,8 @@ export function findJobCulprits(
   return listJobErrors(rollout).map((jobError) => {
     const suspects = findSuspects(jobError, unread, rollout);
     const found = testsByLikelihood.map((test) => suspects.filter(test)).find((it) => it.length > 0) ?? [];
-    const blamed = filterOrAll(
-      filterOrAll(found, (it) => !isOverwritten(it)),
-      isCertainCause,
-    );
+    const notOverwritten = filterOrAll(found, (it) => !isOverwritten(it));
+    const blamed = filterOrAll(notOverwritten, isCertainCause);
     // The same error keeps the same culprits, even if an earlier version of Signalman chose them.
     return blamed.length === 0 && causeCommit !== undefined ? unapplied.filter(isBlamedForJob) : blamed;
   });

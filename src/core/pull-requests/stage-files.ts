@@ -33,6 +33,7 @@ export function isForAllStages(path: string): boolean {
   return sharedFolder.test(path) || (!path.includes("/") && !mayHoldValues);
 }
 
+/** For the stage prod: `values-prod.yaml` is "own", `overlays/dev/patch.yaml` is "other", and `values.yaml` is "any". */
 function inferStageOfFile(path: string, { own, others, clusters }: StageNames): FilesStage {
   if (sharedFolder.test(path)) return "any";
   const labels = path

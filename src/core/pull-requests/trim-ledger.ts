@@ -25,16 +25,26 @@ interface TrimOptions {
 /** Drops the oldest hashes and entries, so that the size of a ledger stays bounded. */
 export function trimLedger(ledger: Ledger, { now, reportedVersion, keepsReported }: TrimOptions): Ledger {
   const kept: Entry[] = [];
-  const counts = { traced: 0, hashes: 0, unrelated: 0, pushes: 0, pullRequests: 0 };
+  const counts = { related: 0, hashes: 0, unrelated: 0, pushes: 0, pullRequests: 0 };
   for (const entry of ledger.entries.toReversed()) {
     const { state, number, location } = entry;
     const isUnreported = needsReport(entry, reportedVersion);
     const isUnrelated = state.status === "unchanged" && location !== "inside";
-    const isTraced = !isUnrelated && (counts.traced += 1) <= tracedEntriesMax && now - state.ms <= tracedMs;
-    const isDisplayed = isUnrelated ? (counts.unrelated += 1) <= unrelatedEntriesMax : keepsReported && number !== 0;
-    if (!isUnreported && !isTraced && !isDisplayed && state.offline === undefined) continue;
-    if ((counts[number === 0 ? "pushes" : "pullRequests"] += 1) > limits.pullRequestsMax) continue;
-    const keepsHashes = (isTraced || isEntryOpen(state)) && (counts.hashes += countTraceHashes(entry)) <= ledgerHashesMax;
+    // Each limit counts from the newest entry.
+    if (isUnrelated) counts.unrelated += 1;
+    else counts.related += 1;
+    const isTraced = !isUnrelated && counts.related <= tracedEntriesMax && now - state.ms <= tracedMs;
+    const isDisplayed = isUnrelated ? counts.unrelated <= unrelatedEntriesMax : keepsReported && number !== 0;
+    const awaitsOfflineClusters = state.offline !== undefined;
+    if (!isUnreported && !isTraced && !isDisplayed && !awaitsOfflineClusters) continue;
+
+    const kind = number === 0 ? "pushes" : "pullRequests";
+    counts[kind] += 1;
+    if (counts[kind] > limits.pullRequestsMax) continue;
+
+    const needsHashes = isTraced || isEntryOpen(state);
+    if (needsHashes) counts.hashes += countTraceHashes(entry);
+    const keepsHashes = needsHashes && counts.hashes <= ledgerHashesMax;
     kept.push(keepsHashes ? entry : compactEntry(entry, { needsBundles: isTraced || isUnreported }));
   }
   return { ...ledger, entries: kept.reverse() };

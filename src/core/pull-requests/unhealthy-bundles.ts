@@ -25,10 +25,8 @@ export function recordUnhealthyBundles(ledger: Ledger, { byName }: TargetBundles
   if (unhealthy.length === 0) return ledger;
   const toRecord = (bundle: TargetBundle): UnhealthyBundle => {
     const { facts, problem: { cluster = "", isPreexisting = false } = {} } = bundle;
-    const formerDigest = getPreviousDigest(
-      facts,
-      ledger.bundles?.find((it) => it.name === facts.name),
-    );
+    const seen = ledger.bundles?.find((it) => it.name === facts.name);
+    const formerDigest = getPreviousDigest(facts, seen);
     return { name: facts.name, cluster, resourceCount: isPreexisting ? 0 : (countResources(cluster, bundle) ?? 0), formerDigest };
   };
   return mapEntries(ledger, (entry) => {
@@ -68,9 +66,9 @@ export function mayLoseFixInRollback(entry: Entry, { entries }: Ledger): boolean
 /** True if the entry's lines would make it a success, although a later change may have prevented it from running. */
 export function mayHaveBeenDisabled(entry: Entry, ledger: Ledger, targetBundles: TargetBundles): boolean {
   const { content, state } = entry;
-  const wouldPass = content === "whole" || (content === "partial" && state.hasFailed !== true);
+  const wouldSucceed = content === "whole" || (content === "partial" && state.hasFailed !== true);
   return (
-    wouldPass &&
+    wouldSucceed &&
     (mayHideProblem(entry, targetBundles) || (isEntryOpen(state) && isBundleRemovedLater(entry, ledger, targetBundles)))
   );
 }

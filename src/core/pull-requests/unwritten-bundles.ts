@@ -14,13 +14,8 @@ export function listJobErrors({ failure }: Rollout): readonly JobError[] {
 
 /** The bundles of the folders that the Job's error mentions. */
 export function listBundlesInJobError(rollout: Rollout): readonly string[] {
-  return [
-    ...new Set(
-      listJobErrors(rollout).flatMap(({ folder }) =>
-        folder === undefined ? [] : computeBundleName(rollout.gitRepo.name, folder),
-      ),
-    ),
-  ];
+  const folders = listJobErrors(rollout).flatMap((it) => it.folder ?? []);
+  return [...new Set(folders.map((it) => computeBundleName(rollout.gitRepo.name, it)))];
 }
 
 export function hasFilesIn(folder: string, { pendingMatch }: Entry): boolean {
@@ -56,10 +51,9 @@ export function findUnwrittenBundles(entry: Entry, rollout: Rollout): readonly s
 /** The bundles of a failed entry that Fleet cannot read, as far as the error and the files show. */
 export function findEntryUnreadableBundles(entry: Entry, rollout: Rollout): readonly string[] {
   const isFleetYamlError = listJobErrors(rollout).some((it) => it.cause === "fleetYaml");
-  const folders = [listEntryFoldersInJobError(entry, rollout), isFleetYamlError ? listFleetYamlFolders(entry) : []].find(
-    (it) => it.length > 0,
-  );
-  if (folders !== undefined) return folders.map((it) => computeBundleName(rollout.gitRepo.name, it));
+  const inError = listEntryFoldersInJobError(entry, rollout);
+  const folders = inError.length === 0 && isFleetYamlError ? listFleetYamlFolders(entry) : inError;
+  if (folders.length > 0) return folders.map((it) => computeBundleName(rollout.gitRepo.name, it));
   return findBundlesContainingFiles(entry, rollout) ?? listBundlesInJobError(rollout);
 }
 

@@ -72,6 +72,7 @@ function readFileEdits({ path, tags = { ...noValueEdits, others: "harmless" } }:
   return { removed: tags.removed.map(addLocation), added: tags.added.map(addLocation), others: tags.others };
 }
 
+/** The net effect of two edits: v1 to v2, followed by v2 to v3, gives v1 as removed and v3 as added. */
 function mergeEdits(earlier: ValueEdits, later: ValueEdits): ValueEdits {
   const added = [...earlier.added];
   const removed = [...earlier.removed];
