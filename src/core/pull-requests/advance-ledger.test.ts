@@ -11,12 +11,12 @@ function to(commit: string, ledger: Ledger, { gained = [], lost = [] }: Partial<
 }
 
 test("a landing that returns keeps its impact, but not the group that it was evaluated in", () => {
-  const judged = mapEntries(to("b", emptyLedger, { gained: [push] }), (it) => ({
+  const evaluated = mapEntries(to("b", emptyLedger, { gained: [push] }), (it) => ({
     ...it,
     impact: "none",
     isEvaluatedInGroup: true,
   }));
-  const { entries } = to("b", to("a", judged, { lost: [push] }), { gained: [push] });
+  const { entries } = to("b", to("a", evaluated, { lost: [push] }), { gained: [push] });
   expect(entries.map((it) => [it.impact, it.isEvaluatedInGroup])).toEqual([["none", undefined]]);
 });
 

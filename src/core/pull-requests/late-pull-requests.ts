@@ -2,7 +2,7 @@ import type { Landing } from "../git/landing.ts";
 import type { FileLocator } from "./folders.ts";
 import type { Entry } from "./entry.ts";
 import { type Ledger, mayHaveChanged } from "./ledger.ts";
-import { traceLanding } from "./advance-ledger.ts";
+import { traceLanding } from "./landing-trace.ts";
 import { markTraceUnknown } from "./trace.ts";
 import { isSameValue } from "../fleet/same-record.ts";
 
@@ -36,11 +36,8 @@ export function linkLatePullRequest(ledger: Ledger, landing: Landing, locate: Fi
     state: { ...main.state, sharedWith: excludeOwnCommits(main.state.sharedWith, rebased) },
     ...(main.version > 0 && { version, firstSuccess: main.firstSuccess && { ...main.firstSuccess, version } }),
   };
-  return {
-    ...ledger,
-    version,
-    entries: ledger.entries.flatMap((it) => (it === main ? [linked] : pushes.includes(it) ? [] : [it])),
-  };
+  const kept = ledger.entries.filter((it) => it === main || !pushes.includes(it));
+  return { ...ledger, version, entries: kept.map((it) => (it === main ? linked : it)) };
 }
 
 function excludeOwnCommits(names: readonly string[] | undefined, ownCommits: readonly string[]): readonly string[] | undefined {

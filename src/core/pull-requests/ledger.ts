@@ -8,16 +8,8 @@ import { maySelectionsOverlap } from "../verdict/bundles/cluster-selection.ts";
 
 /**
  * Records what happened to each pull request. Every stream keeps a ledger with one entry for each landing (a merged pull request
- * or a push), and every destination reads that ledger.
- * 1. advance-ledger.ts moves the ledger to Fleet's commit. The diffs of added and removed landings show what remains of each
- * entry.
- * 2. impacts.ts determines which new landings changed the target, from Fleet's deployment ids and the landings' files.
- * 3. match-bundles.ts determines which bundles each new landing changed. evidence.ts has the exceptions.
- * 4. transitions.ts sets each entry's state on success, failures.ts on failure, and failed-job.ts if Fleet's Job fails.
- * job-culprits.ts finds the entries to blame for a failed Job.
- * This folder is independent of destination types and merge methods. An unclear case is "unconfirmed", and gets no special rule.
+ * or a push), and every destination reads that ledger. README.md in this folder lists the steps that update it.
  */
-
 export interface Ledger {
   /** The commit that the entries' traces refer to; "" before the first. */
   readonly commit: string;

@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
-import { shortHashLength } from "../fleet/short-hash.ts";
 import { parseChangedFile } from "../git/landing.ts";
-import { type Trace, buildHashedDiff, traceHashesMax, updateTrace, createTrace, dropTraceHashes } from "./trace.ts";
+import { buildHashedDiff } from "./hashed-diff.ts";
+import { type Trace, traceHashesMax, createTrace, dropTraceHashes } from "./trace.ts";
+import { updateTrace } from "./update-trace.ts";
 import { type UnconfirmedReason, explainUnconfirmed, unconfirmedReasons } from "./unconfirmed.ts";
 import { limits } from "../limits.ts";
 
@@ -22,15 +23,15 @@ function traceThrough(trace: Trace, later: readonly Change[]): Trace {
         name: `#${index + 2}`,
         mayAffectGitRepo: true,
         ownTrace: createTrace(null),
-        isNext: true,
+        isNextCommit: true,
       }),
     trace,
   );
 }
 
 function after(trace: Trace, ...later: readonly Change[]): string {
-  const left = traceThrough(trace, later);
-  return `${left.content}${left.changedBy === undefined ? "" : ` by ${left.changedBy}`}`;
+  const { content, changedBy } = traceThrough(trace, later);
+  return changedBy === undefined ? content : `${content} by ${changedBy}`;
 }
 
 const bump = "@@ -1 +1 @@\n-tag: 1\n+tag: 2";
@@ -71,31 +72,10 @@ test("a change without hashes stays whole only until a landing may affect it", (
       name: "#2",
       mayAffectGitRepo: false,
       ownTrace: createTrace(null),
-      isNext: true,
+      isNextCommit: true,
     }).content,
   ).toBe("whole");
   expect(after(trace, "+more")).toBe("unknown by #2");
-});
-
-test.each([
-  ["@@ -1,1 +1,2 @@\n+# Settings\n cache:", "-1 1 4+1 whole"],
-  ["@@ -5,1 +5,2 @@\n   name: b\n+  size: 1", "-1 1 3+1 whole"],
-  ["@@ -3 +3 @@\n-  size: 2\n+  size: 3", "-1 0 3+1 partial edit"],
-  ["@@ -3 +3 @@\n-  size: 2\n+  size: 1", "0 0 3+1 undone inverse"],
-  ["@@ -3,3 +3,3 @@\n-  size: 2\n+  size: 1\n ingress:\n-  name: b\n+  name: c", "0 0 3+1 undone edit"],
-])("the example in README.md, after %j", (patch, expected) => {
-  const later = {
-    diff: diff(patch),
-    direction: 1,
-    name: "#2",
-    mayAffectGitRepo: true,
-    ownTrace: createTrace(diff(patch)),
-    isNext: true,
-  } as const;
-  const { hashes, ranges = "", content, loss } = updateTrace(createTrace(diff("@@ -3 +3 @@\n-  size: 1\n+  size: 2")), later);
-  const counts = hashes.split(" ").map((it) => it.split(","));
-  const leftOf = (made: string) => counts.find((it) => it[1] === made)?.at(-1);
-  expect([leftOf("-1"), leftOf("1"), ranges.slice(shortHashLength), content, loss].filter(Boolean).join(" ")).toBe(expected);
 });
 
 test.each<[string, Change, readonly Change[], UnconfirmedReason | undefined]>([

@@ -1,0 +1,161 @@
+import type { TargetBundles } from "../verdict/rollout.ts";
+import { hasLostClusters, markEntryLost } from "./changed-clusters.ts";
+import type { EntryState, RollbackInfo, TargetSnapshot } from "./entry-state.ts";
+import type { Entry } from "./entry.ts";
+import {
+  type Ledger,
+  changesNoBundle,
+  getEntryBundles,
+  isEntryAbsent,
+  isEntryEdited,
+  isEntryOpen,
+  isEntrySuccessful,
+  isEntryUndone,
+  mapEntries,
+} from "./ledger.ts";
+import { applyRevertsAndReturns, getRevertedStatus, hasReturnedOverwritten, isForOtherTargets } from "./reverts.ts";
+import { type RunningContext, getRunningStatus } from "./running-status.ts";
+import { markTraceUnknown } from "./trace.ts";
+import { type StatusUpdate, createTargetSnapshot, setEntryState, withAllClustersReady } from "./transitions.ts";
+import { mayHaveBeenDisabled } from "./unhealthy-bundles.ts";
+
+export interface SuccessSnapshot extends TargetSnapshot {
+  /**
+   * How Fleet moved from `commit` to the successful commit; undefined if Fleet has moved on since, so that it is not reported.
+   */
+  readonly getRollbackFrom: (commit: string) => RollbackInfo | undefined;
+  /** Absent if Fleet has moved on to another commit since. */
+  readonly targetBundles?: TargetBundles | undefined;
+  /** Set if each entry is evaluated by its own bundles, and not by the whole GitRepo. */
+  readonly isByBundle?: boolean;
+  /** Set if only some bundles of the GitRepo are healthy. Returns true for an entry whose bundles are all among them. */
+  readonly hasSettled?: ((entry: Entry) => boolean) | undefined;
+  readonly getOtherFailingApps?: ((entry: Entry) => EntryState["otherFailingApps"]) | undefined;
+}
+
+interface SuccessContext extends RunningContext {
+  readonly success: SuccessSnapshot;
+  /** Only the fields of `success` that are stored in an entry's state. */
+  readonly snapshot: TargetSnapshot;
+}
+
+/** Sets the entries' states once every cluster runs the ledger's commit, or once some bundles do (`hasSettled`). */
+export function applySuccess(before: Ledger, success: SuccessSnapshot, numberPrefix: string): Ledger {
+  const { commit, ms, ready, total, offline, targetBundles, hasSettled } = success;
+  const snapshot = { commit, ms, ready, total, ...(offline && { offline }) };
+  const isDue = (entry: Entry) => hasSettled?.(entry) !== false;
+
+  const reopened = applyRevertsAndReturns(before, snapshot, isDue);
+  const ledger = mapEntries(reopened, (it) => (targetBundles && isDue(it) ? markIfUnconfirmable(it, before, targetBundles) : it));
+
+  const arriving = ledger.entries.filter((it) => isEntryOpen(it.state) && it.impact === "own" && !isEntryAbsent(it));
+  const context = { success, snapshot, entries: ledger.entries, arriving, numberPrefix };
+  const updated = mapEntries(ledger, (it) => (isDue(it) ? applySuccessToEntry(it, context, ledger.version + 1) : it));
+
+  const isWholeTargetHealthy = hasSettled === undefined;
+  return isWholeTargetHealthy && updated.runs !== commit ? { ...updated, runs: commit } : updated;
+}
+
+/** Marks the trace as unknown if the target may be healthy only because the change no longer runs on it. */
+function markIfUnconfirmable(entry: Entry, ledger: Ledger, targetBundles: TargetBundles): Entry {
+  if (hasLostClusters(entry, targetBundles)) return markEntryLost(entry);
+  const mayBeDisabled = entry.location === "inside" && mayHaveBeenDisabled(entry, ledger, targetBundles);
+  return mayBeDisabled ? { ...entry, ...markTraceUnknown(entry, "switchedOff"), unhealthyBundles: undefined } : entry;
+}
+
+function applySuccessToEntry(entry: Entry, context: SuccessContext, version: number): Entry {
+  const status = chooseStatus(entry, context);
+  if (status === undefined) return entry;
+  const firstSuccess = isEntrySuccessful(status) ? (entry.firstSuccess ?? { version, ms: context.snapshot.ms }) : undefined;
+  const state = { ...status, offline: undefined, ...getEntrySnapshot(entry, context) };
+  return setEntryState({ ...entry, firstSuccess }, state, version);
+}
+
+/** The first case that matches decides. undefined if the entry has nothing new to report. */
+function chooseStatus(entry: Entry, context: SuccessContext): StatusUpdate | undefined {
+  const { success, snapshot } = context;
+  const { state, lastPresentIn } = entry;
+  const isGone = isEntryAbsent(entry) || entry.content === "undone";
+  if (isGone && isForOtherTargets(entry, snapshot)) return isEntryOpen(state) ? { status: "unchanged" } : undefined;
+  if (state.status === "reverted") return completeRevert(entry);
+  if (lastPresentIn !== undefined)
+    return state.status === "rolledBack" ? undefined : getRolledBackStatus(state, success.getRollbackFrom(lastPresentIn));
+
+  const awaitsOutcome = isEntryOpen(state) || hasReturnedOverwritten(entry);
+  if (hasChangedNothing(entry, success)) return awaitsOutcome ? { status: "unchanged" } : undefined;
+  if (awaitsOutcome) return { ...getRunningStatus(entry, context), otherFailingApps: success.getOtherFailingApps?.(entry) };
+
+  // The same status is reported again with new cluster counts.
+  const hasNewCounts = isIncompleteSuccess(state) && hasClusterReturned(state, getEntrySnapshot(entry, context));
+  return hasNewCounts ? state : undefined;
+}
+
+/** The revert is deployed now, so the status is reported once more, without `isRevertPending`. */
+function completeRevert(entry: Entry): StatusUpdate | undefined {
+  const { isRevertPending, hasFailed, by } = entry.state;
+  if (isRevertPending !== true) return undefined;
+  // After a rollback, `changedBy` may name the rollback instead of the revert.
+  return isEntryAbsent(entry) ? { status: "reverted", hasFailed, by } : getRevertedStatus(entry);
+}
+
+function getRolledBackStatus(
+  { status, hasFailed, wasDeployed }: EntryState,
+  rollback: RollbackInfo | undefined,
+): StatusUpdate | undefined {
+  return rollback && { status: "rolledBack", hasFailed, rollback, wasDeployed: status === "deployed" || wasDeployed };
+}
+
+function hasChangedNothing(entry: Entry, { isByBundle = false }: SuccessSnapshot): boolean {
+  if (isEntryUndone(entry)) return false;
+  return entry.impact !== "own" || (isByBundle && changesNoBundle(entry));
+}
+
+/** The cluster counts for an entry's state: those of its own bundles if they are known, or else those of the whole target. */
+function getEntrySnapshot(entry: Entry, { success: { isByBundle, targetBundles }, snapshot }: SuccessContext): TargetSnapshot {
+  const bundles = getEntryBundles(entry);
+  if (isByBundle !== true || bundles === undefined || targetBundles === undefined) return snapshot;
+  const counts = targetBundles.countClusters(bundles, entry.places);
+  // The counts refer to Fleet's commit, which has not reached the clusters because its Job failed.
+  if (bundles.some((it) => targetBundles.byName.get(it)?.isHealthyAfterJobFailure))
+    return withAllClustersReady(createTargetSnapshot(counts, snapshot));
+  // A removed app has no clusters to count, and the problems of other apps must not count against its removal.
+  return counts.total === 0 ? withAllClustersReady(snapshot) : createTargetSnapshot(counts, snapshot);
+}
+
+/** True for a success that excluded offline clusters, or that had no cluster at all. */
+function isIncompleteSuccess(state: EntryState): boolean {
+  return isEntrySuccessful(state) && (state.offline !== undefined || state.total === 0);
+}
+
+/**
+ * True if a cluster that the `earlier` success excluded is back. The list of offline clusters may be truncated, so a cluster
+ * whose name sorts after the list's end is not known to be back.
+ */
+function hasClusterReturned(
+  earlier: TargetSnapshot,
+  { commit, total, offline: offlineNow = { count: 0, names: [] } }: TargetSnapshot,
+): boolean {
+  // If an empty target gets clusters under the same commit, then that commit had not removed the app from the target.
+  if (earlier.total === 0) return total > 0 && commit === earlier.commit;
+  const mayStillBeOffline = (name: string) =>
+    offlineNow.names.includes(name) || (offlineNow.count > offlineNow.names.length && name > (offlineNow.names.at(-1) ?? ""));
+  return earlier.offline?.names.some((it) => !mayStillBeOffline(it)) === true;
+}
+
+/**
+ * Records once on a deployed pull request that a later landing has changed its lines. It stays "deployed". A version bump is not
+ * recorded: one follows nearly every release, and each would cost a comment edit.
+ */
+export function recordLaterEdits(ledger: Ledger, hasSettled: SuccessSnapshot["hasSettled"], numberPrefix: string): Ledger {
+  return mapEntries(ledger, (entry) => {
+    const { state, loss, changedBy, number, version } = entry;
+    const showsDeployed = state.status === "deployed" && state.changedSince === undefined && number !== 0 && version !== 0;
+    const isDue =
+      showsDeployed &&
+      loss !== "bump" &&
+      !isEntryAbsent(entry) &&
+      hasSettled?.(entry) !== false &&
+      isEntryEdited(entry, ledger, numberPrefix);
+    return isDue ? setEntryState(entry, { ...state, changedSince: changedBy }, ledger.version + 1) : entry;
+  });
+}
