@@ -29,9 +29,9 @@ const { asked, fetch } = vi.hoisted(() => {
   return { asked, fetch };
 });
 vi.mock("../http/client.ts", () => ({
-  createHttpClient: () => ({ ownFetch: fetch, fetchTrusting: () => fetch, close: async () => {} }),
+  createHttpClient: () => ({ unguardedFetch: fetch, createGuardedFetch: () => fetch, close: async () => {} }),
 }));
-vi.mock("../settings/generates-code.ts", () => ({ generatesCode: () => false }));
+vi.mock("../settings/generates-code.ts", () => ({ canGenerateCode: () => false }));
 vi.stubGlobal("fetch", fetch);
 
 const host = "github.example.com";

@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { inflateRawSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
+import type { Journal } from "../../src/core/delivery/stream/journal.ts";
 import { restoreStream, storeStream } from "../../src/core/delivery/storage/stored-stream.ts";
 import type { StoredHistory } from "../../src/core/history/stored-history.ts";
 import { appEvents } from "../../src/core/event-schema/event-types.ts";
@@ -47,6 +48,12 @@ function withPlainLists(json: string): string {
   return json.replace(/(?<="(?:entries|bundles|records)":)"([^"]+)"/g, (_, packed: string) =>
     inflateRawSync(Buffer.from(packed, "base64")).toString(),
   );
+}
+
+/** The unpacked journal, with the names of the stored format. */
+function toStoredNames({ commits, reflog, ...fields }: Journal): object {
+  const turns = commits.map((it) => ({ ...it, outcome: it.outcome === "degraded" ? "ill" : it.outcome }));
+  return { ...fields, turns, visits: reflog };
 }
 
 type Sought = readonly [name: string, pattern: RegExp];
@@ -97,7 +104,7 @@ describe.each(readdirSync(join(folder, "histories")))("what %s stored", (file) =
     for (const text of streams) {
       const written = storeStream(restoreStream(text)!);
       // An older journal is packed when it is written, so it is compared after it has been read back.
-      const history = hasLedger ? {} : { history: restoreStream(written)?.journal };
+      const history = hasLedger ? {} : { history: toStoredNames(restoreStream(written)!.journal) };
       const again = withPlainLists(JSON.stringify({ ...JSON.parse(written), ...history }));
       const before = withPlainLists(hasLedger ? text : withoutMigrated(text));
       expect(withErrorsAsFlags(again), text).toMatchObject(withErrorsAsFlags(before));

@@ -16,7 +16,7 @@ interface Manifest {
 }
 
 /**
- * Creates the manifests that `doctor` prints, and expects `checkCommand` to accept all Notifications of the cluster without a
+ * Creates the manifests that `doctor` prints, and expects `check` to accept all Notifications of the cluster without a
  * warning.
  */
 async function followAdvice(stage: DoctorStage): Promise<readonly Manifest[]> {

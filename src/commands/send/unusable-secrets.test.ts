@@ -10,7 +10,7 @@ const start = useDoctorStage();
 const file = `{ apiVersion: signalman.dev/v1alpha1, kind: Notification, metadata: { name: chat }, spec: { destinations: [
   { name: chat, webhook: { urlSecretRef: { name: chat, key: url } } }] } }`;
 
-/** Sends a test message that is delivered, and returns what `sendCommand` prints after that. */
+/** Sends a test message that is delivered, and returns what `send` prints after that. */
 async function afterDelivery(stage: DoctorStage, namespace: string, { isLabelled = true, output = "text" } = {}) {
   const receiver = await startWebhookReceiver(createReceiverWorld({ now: () => 0 }));
   onTestFinished(() => receiver.close());

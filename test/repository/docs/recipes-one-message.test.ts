@@ -101,7 +101,7 @@ type Opening = CreateIssueOption & BodyOf<paths[Issues]["post"]>;
 type Change = EditIssueOption & BodyOf<paths[`${Issues}/{issue_number}`]["patch"]>;
 type Comment = CreateIssueCommentOption & BodyOf<paths[`${Issues}/{issue_number}/comments`]["post"]>;
 
-/** Before a recovery, `renderCommand` opens the issue with a failure of its own. */
+/** Before a recovery, `render` opens the issue with a failure of its own. */
 const trial = { title: "❌ web 2.4.0 → 2.4.1 failed", body: expect.stringContaining("This is only a test.") as string };
 
 test.each([

@@ -8,7 +8,7 @@ import { readmeInstall } from "../../support/samples/readme-install.ts";
 import { bundles, type Estate, startEstate } from "../bundles/estate.ts";
 import { deploysMs } from "./agreement-story.ts";
 
-// The engine runs the rollout that the sample describes, with the recommended install. `renderCommand` must print the same texts.
+// The engine runs the rollout that the sample describes, with the recommended install. `render` must print the same texts.
 
 const { name, spec } = readmeInstall();
 const installed = stringify({ apiVersion: "signalman.dev/v1alpha1", kind: "ClusterNotification", metadata: { name }, spec });

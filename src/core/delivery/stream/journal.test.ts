@@ -26,9 +26,9 @@ test("each commit is listed once, the current commit is last, and its outcome st
     "a ran, b open, runs a",
     "a ran, b ran, runs b",
     "a ran, b ran, runs b",
-    "a ran, b ill, runs b",
-    "b ill, a open, runs b",
-    "b ill, a ran, runs a",
+    "a ran, b degraded, runs b",
+    "b degraded, a open, runs b",
+    "b degraded, a ran, runs a",
   ]);
 });
 

@@ -25,7 +25,7 @@ export interface StreamQueue {
   readonly unanswered: Message | null;
   /**
    * Under `every`: the unsent, unstored messages that were queued when a previous Lease holder's late write was adopted
-   * (adopt.ts), oldest first. requeue-unplaced.ts queues them again once their git relations are known. Bounded like the queue.
+   * (adopt.ts), oldest first. requeue-displaced.ts queues them again once their git relations are known. Bounded like the queue.
    */
   readonly toRequeue: readonly Message[];
   /**
