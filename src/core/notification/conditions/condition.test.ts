@@ -91,6 +91,13 @@ describe("when", () => {
     expect(answer.kind === "error" ? answer.error : "").toContain("Do less for each list entry");
   });
 
+  test("an expression cannot call the function that counts its steps", () => {
+    const loops = `${"[1, 1, 1, 1].map(x, ".repeat(8)}1${")".repeat(8)} != []`;
+    expect(ask(`_turn_(-100000000) && ${loops}`).kind).toBe("error");
+    expect(checkCondition("_turn_(-1)")).toMatchObject([{ message: expect.stringContaining('Unknown function "_turn_"') }]);
+    expect(checkCondition("@iteration(-1)")).not.toEqual([]);
+  });
+
   test.each([
     ["each field of each pull request", `pullRequests.exists(p, ${oredTimes('p.title == "x"', 50)})`],
     [

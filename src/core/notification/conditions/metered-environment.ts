@@ -6,8 +6,8 @@ type Expression = ParsedCel["expr"];
 type Functions = NonNullable<ReturnType<CelEnv["funcs"]["find"]>>;
 type Value = Parameters<Functions["call"]>[2][number];
 
-/** The function that `meterLoops` inserts. CEL has no function of this name. */
-const iterationFunction = "_turn_";
+/** The function that `meterLoops` inserts. Its name is not an identifier, so a user's expression cannot call it. */
+const iterationFunction = "@iteration";
 /** Measured costs, in steps. */
 const errorSteps = 40;
 const timeSteps = 40;
@@ -61,12 +61,18 @@ export function meterLoops(expression: Expression): number {
   for (const it of listSubexpressions(expression)) count += meterLoops(it);
   if (exprKind.case !== "comprehensionExpr") return count;
   const { value } = exprKind;
-  const counted = parse(`${iterationFunction}(${count}) && true`).expr.exprKind;
+  const counted = parse("true && true").expr.exprKind;
   if (counted.case === "callExpr" && value.loopCondition !== undefined) {
-    counted.value.args[1] = value.loopCondition;
+    counted.value.args = [createIterationCall(count), value.loopCondition];
     value.loopCondition = { ...value.loopCondition, exprKind: counted };
   }
   return count;
+}
+
+function createIterationCall(steps: number): Expression {
+  const call = parse(`dyn(${steps})`).expr;
+  if (call.exprKind.case === "callExpr") call.exprKind.value.function = iterationFunction;
+  return call;
 }
 
 export function listSubexpressions({ exprKind }: Expression): readonly Expression[] {

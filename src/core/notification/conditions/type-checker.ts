@@ -25,7 +25,7 @@ interface Scope {
 }
 
 /** CEL parses an operator as a call of a function such as `_==_`, `!_` or `@in`. */
-const operators = /^(?:[!-]_|_.*_|@.*)$/;
+const operators = /^(?:[!-]_|_\W.*|@.*)$/;
 const comparisons = new Set(["_==_", "_!=_", "_<_", "_<=_", "_>_", "_>=_"]);
 const logic = new Set(["_&&_", "_||_", "!_"]);
 const resultShapes: Readonly<Record<string, ValueShape>> = {
