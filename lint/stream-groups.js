@@ -1,5 +1,5 @@
 /**
- * `stream-groups`: a stream's fields are read-only for the type checker, and this rule closes the two ways around that.
+ * `no-direct-stream-change`: a stream's fields are read-only for the type checker, and this rule closes the two ways around that.
  * `changeStream` may only become the `Change` of a group that the same file declares. `Object.assign` ignores `readonly`.
  */
 
@@ -16,7 +16,7 @@ function isOwnChange({ type, id, parent }) {
 /** Returns the rule's visitors for the file at `path`, which is no test. */
 export function checkStreamGroups(context, path) {
   if (!path.startsWith("src/") || path === "src/core/delivery/stream/change.ts") return {};
-  const knowsStreams = /^src\/(engine\/|core\/(delivery\/|reports\/|shards\/|state\/|[^/]+$))/.test(path);
+  const usesStreams = /^src\/(engine\/|core\/(delivery\/|reports\/|shards\/|state\/|[^/]+$))/.test(path);
   return {
     Identifier(node) {
       if (node.name !== "changeStream" || node.parent.local?.name === node.name) return;
@@ -24,7 +24,7 @@ export function checkStreamGroups(context, path) {
       context.report({ node, message: `only the file that declares a group of a stream's fields changes it. ${remedy}` });
     },
     MemberExpression(node) {
-      if (knowsStreams && node.object.name === "Object" && node.property.name === "assign")
+      if (usesStreams && node.object.name === "Object" && node.property.name === "assign")
         context.report({ node, message: `Object.assign would change a stream unnoticed. ${remedy}` });
     },
   };

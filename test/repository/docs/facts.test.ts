@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { coreRooms } from "../../../lint/room-order.ts";
+import { coreLayers } from "../../../lint/layer-order.ts";
 import { parse } from "yaml";
 import { appSecretName } from "../../../src/commands/setup/app-secret.ts";
 import { limits } from "../../../src/core/limits.ts";
@@ -182,7 +182,7 @@ describe("code-map.md", () => {
 
   test("lists the core's folders in the order that lint enforces", () => {
     const told = [...textOf("docs/internals/code-map.md").matchAll(/^\| `core\/([^`]+)` \|/gm)].map(([, room]) => room);
-    expect(told).toEqual(coreRooms);
+    expect(told).toEqual(coreLayers);
   });
 });
 

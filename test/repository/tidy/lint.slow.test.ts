@@ -5,13 +5,13 @@ import { join, resolve } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
 /** A file's folder and source, and the text to look for in the linter's output for it. */
-type Sample = readonly [room: string, source: string, words: string];
+type Sample = readonly [layer: string, source: string, words: string];
 
 const importing = (path: string) => `import { x } from "${path}";\nexport const y = x;`;
 
 const withComplexity = (paths: number) => `export const f = (g: () => boolean) => g()${" && g()".repeat(paths - 1)};`;
 
-const refused: readonly Sample[] = [
+const rejected: readonly Sample[] = [
   // The core is pure.
   ["src/core/delivery", "export const f = async (p: PromiseLike<void>) => { await p; };", "return an effect"],
   ["src/core/delivery", "export const now = () => Date.now();", "take `now`"],
@@ -23,38 +23,38 @@ const refused: readonly Sample[] = [
   ["src/core/delivery", 'export const t = () => console.log("x");', "decision with its reason"],
   ["src/core/delivery", "export const t = () => process.env;", "settings.ts"],
   // A layer may import only the layers before it.
-  ["src/core/fleet", importing("../delivery/step.ts"), "core/fleet may not know core/delivery"],
+  ["src/core/fleet", importing("../delivery/step.ts"), "core/fleet may not import core/delivery"],
   ["src/core/message", importing("../../engine/engine.ts"), "core/ imports nothing from engine/"],
-  ["src/core/delivery/sending", 'import "../../reports/pass.ts";', "sending may not know core/reports"],
-  ["src/hosts/gitea", 'import "../github/failure.ts";', "hosts/gitea may not know hosts/github"],
-  ["src/destinations", 'import "../hosts/index.ts";', "destinations/ may not know hosts/"],
+  ["src/core/delivery/sending", 'import "../../reports/pass.ts";', "sending may not import core/reports"],
+  ["src/hosts/gitea", 'import "../github/failure.ts";', "hosts/gitea may not import hosts/github"],
+  ["src/destinations", 'import "../hosts/index.ts";', "destinations/ may not import hosts/"],
   ["src/destinations", 'import "@octokit/rest";', "use ports/git-host.ts"],
-  ["src/engine", 'export const f = (it?: { type: string }) => it?.type !== "webhook";', "ask `getDestinationTraits`"],
-  ["src/core/notification/schema", 'import "../resolving/resolve.ts";', "schema may not know"],
-  ["src/core/notification/resolving", 'import "../../state/core-state.ts";', "resolving may not know core/state"],
-  ["src/core/notification/attic", 'import "../../state/core-state.ts";', "is in no room of the core"],
+  ["src/engine", 'export const f = (it?: { type: string }) => it?.type !== "webhook";', "call `getDestinationTraits`"],
+  ["src/core/notification/schema", 'import "../resolving/resolve.ts";', "schema may not import"],
+  ["src/core/notification/resolving", 'import "../../state/core-state.ts";', "resolving may not import core/state"],
+  ["src/core/notification/attic", 'import "../../state/core-state.ts";', "is in no layer of the core"],
   ["src/core/reconcile", 'import "../reports/apps/report-apps.ts";', "call `report`"],
-  ["src/core/legacy", importing("../history/moves.ts"), "core/legacy may not know core/history"],
-  ["src/core/state", 'import "../step.ts";', "core/state may not know core/step.ts"],
-  ["src/core/attic", 'import "../step.ts";', "is in no room of the core"],
+  ["src/core/legacy", importing("../history/moves.ts"), "core/legacy may not import core/history"],
+  ["src/core/state", 'import "../step.ts";', "core/state may not import core/step.ts"],
+  ["src/core/attic", 'import "../step.ts";', "is in no layer of the core"],
   ["src/engine", importing("../commands/run.ts"), "nothing imports commands/"],
   ["src/engine", importing("../../simulator/world/git.ts"), "import simulator/"],
   ["simulator/world", 'import "../../src/commands/run/term.ts";', "simulator/ comes before commands/"],
-  ["src/http", importing("../destinations/destination.ts"), "http/ may not know destinations/"],
-  ["src/hosts", importing("../engine/engine.ts"), "hosts/ may not know engine/"],
-  ["src/telemetry", importing("../kubernetes/client.ts"), "telemetry/ may not know kubernetes/"],
-  ["src/http", importing("../main.ts"), "main.ts is in no room"],
+  ["src/http", importing("../destinations/destination.ts"), "http/ may not import destinations/"],
+  ["src/hosts", importing("../engine/engine.ts"), "hosts/ may not import engine/"],
+  ["src/telemetry", importing("../kubernetes/client.ts"), "telemetry/ may not import kubernetes/"],
+  ["src/http", importing("../main.ts"), "main.ts is in no layer"],
   ["src/cellar", importing("../clock/clock.ts"), "cellar/ has no place in the order"],
   // Each group of a stream's fields is changed only by that group's file.
   ["src/core/delivery/sending", "export const f = (it: Queue) => changeStream(it, { queue: [] });", "call a transition"],
   ["src/core/delivery/sending", "export const f = (it: Queue) => Object.assign(it, { queue: [] });", "call a transition"],
   ["src/core/delivery/stream", "const change: Change<Queue> = changeStream;", "call a transition"],
   // An output reads the evaluation's results, and does not compute its own.
-  ["src/core/message", "export const f = (it: Bundle) => it.alone;", "works out a bundle's verdict"],
-  ["src/core/message", "export const f = ({ alone }: Bundle) => alone;", "works out a bundle's verdict"],
-  ["src/core/message", "export const f = (bundle: Bundle) => bundle.failed;", "works out a bundle's verdict"],
-  ["src/commands", 'import { findPrimaryVersion } from "../core/app/version.ts";', "works out an app's version"],
-  ["src/core/history", "export const stage = { isProduction: true };", "works out whether a stage is production"],
+  ["src/core/message", "export const f = (it: Bundle) => it.alone;", "derive a bundle's verdict"],
+  ["src/core/message", "export const f = ({ alone }: Bundle) => alone;", "derive a bundle's verdict"],
+  ["src/core/message", "export const f = (bundle: Bundle) => bundle.failed;", "derive a bundle's verdict"],
+  ["src/commands", 'import { findPrimaryVersion } from "../core/app/version.ts";', "derive an app's version"],
+  ["src/core/history", "export const stage = { isProduction: true };", "derive whether a stage is production"],
   ["src/core/reports", importing("../workloads/causes.ts"), "only the wiring"],
   // A function has at most 70 lines and 3 parameters, and a file at most 300 lines.
   ["src/engine", `export function f() {\n${"  g();\n".repeat(71)}}\nfunction g() {}\n`, "max-lines-per-function"],
@@ -66,13 +66,13 @@ const refused: readonly Sample[] = [
 
 const allowed: readonly Sample[] = [
   ["src/engine", "export const now = () => Date.now();", "core is values"],
-  ["src/destinations", importing("../http/client.ts"), "may not import"],
-  ["src/core/app", "export const f = (it: Bundle) => it.alone;", "works out"],
+  ["src/destinations", importing("../http/client.ts"), "no-upward-import"],
+  ["src/core/app", "export const f = (it: Bundle) => it.alone;", "derive"],
   ["src/engine", withComplexity(20), "complexity"],
   ["src/core/delivery/stream", "interface Queue { queue: [] }\nconst change: Change<Queue> = changeStream;", "call a transition"],
 ];
 
-const samples = [...refused, ...allowed];
+const samples = [...rejected, ...allowed];
 const pathOf = (sample: Sample) => `${sample[0]}/sample-${samples.indexOf(sample)}.ts`;
 const root = resolve(import.meta.dirname, "../../..");
 let folder = "";
@@ -95,7 +95,7 @@ afterAll(async () => rm(folder, { recursive: true, force: true }));
 
 const saidOf = (sample: Sample) => printed.filter((line) => line.startsWith(`${pathOf(sample)}:`)).join("\n");
 
-test.for(refused)("lint rejects sample %# in %s", (sample) => {
+test.for(rejected)("lint rejects sample %# in %s", (sample) => {
   expect(saidOf(sample)).toContain(sample[2]);
 });
 

@@ -28,7 +28,7 @@ const coreFolders = [
 ];
 
 /** The order within the largest folders. No other folder can stand between two of their parts. */
-const innerRooms: Readonly<Record<string, readonly string[]>> = {
+const innerLayers: Readonly<Record<string, readonly string[]>> = {
   notification: ["conditions", "presets", "rule.ts", "schema", "resolving"],
   delivery: ["stream", "storage", "sending", "step.ts"],
   reports: [
@@ -47,10 +47,10 @@ const innerRooms: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-export const coreRooms = coreFolders.flatMap((folder) => innerRooms[folder]?.map((it) => `${folder}/${it}`) ?? [folder]);
+export const coreLayers = coreFolders.flatMap((folder) => innerLayers[folder]?.map((it) => `${folder}/${it}`) ?? [folder]);
 
-/** The edges, rooms of `src/` beside `core`: each imports only from those before it, so that no two import each other. */
-export const edgeRooms = [
+/** The edges, layers of `src/` beside `core`: each imports only from those before it, so that no two import each other. */
+export const edgeLayers = [
   "clock",
   "ports",
   "secrets",

@@ -1,18 +1,18 @@
 /**
  * The project's own lint rules (oxlint JS plugin). They enforce the layout (docs/internals/code-map.md#import-order):
  *
- * - `core-is-pure`: under `src/core/` there is no await, clock, randomness, log, metric, network or file.
- * - `rooms`: a folder ("room") imports only from the rooms before it.
- * - `stream-groups`: a stream changes only through named transitions.
- * - `one-door`: code asks a destination's traits and the port of git hosts, not a type or a host's client.
- * - `one-answer`: an output reads what the judge says of an app.
+ * - `no-effects-in-core`: under `src/core/` there is no await, clock, randomness, log, metric, network or file.
+ * - `no-upward-import`: a folder ("layer") imports only from the layers before it.
+ * - `no-direct-stream-change`: a stream changes only through named transitions.
+ * - `no-destination-specifics`: code uses a destination's traits and the git host port, not its type or a host's client.
+ * - `no-derived-app-facts`: an output reads an app's name, stage, version and health, and does not derive them.
  *
  * Every message ends with the remedy.
  */
 
 import { posix } from "node:path";
-import { checkOneAnswer } from "./one-answer.js";
-import { coreRooms, edgeRooms } from "./room-order.ts";
+import { checkAppFacts } from "./no-derived-app-facts.js";
+import { coreLayers, edgeLayers } from "./layer-order.ts";
 import { checkStreamGroups } from "./stream-groups.js";
 
 const purePackages = new Set(["zod", "handlebars", "@handlebars/parser", "@bufbuild/cel", "@bufbuild/re2", "ipaddr.js"]);
@@ -48,7 +48,7 @@ function resolveImport(path, source) {
   return source.startsWith(".") ? posix.normalize(posix.join(posix.dirname(path), source)) : null;
 }
 
-const coreIsPure = {
+const noEffectsInCore = {
   create(context) {
     const path = pathInRepository(context.filename, context.cwd);
     if (!path.startsWith("src/core/") || isTest(path)) return {};
@@ -101,98 +101,100 @@ const coreIsPure = {
 const deciders = /^src\/core\/reports\/(?:commits\/reconcile-(?:stream|gate)|origins\/related-streams|apps\/report-apps)\.ts$/;
 
 /** Returns the reason why `path` may not import `target`, or null if it may. */
-function forbidden(path, target) {
-  const room = path.split("/")[1];
-  const targetRoom = target.split("/")[1];
+function findViolation(path, target) {
+  const layer = path.split("/")[1];
+  const targetLayer = target.split("/")[1];
   if (target.startsWith("simulator/") && path.startsWith("src/") && !path.startsWith("src/commands/demo")) {
     return "only commands/demo, tests and bench import simulator/";
   }
   if (path.startsWith("simulator/") && target.startsWith("src/commands/"))
-    return "simulator/ comes before commands/, which imports it; move the shared part to the room that owns it";
+    return "simulator/ comes before commands/, which imports it; move the shared part to the layer that owns it";
   if (!path.startsWith("src/") || !target.startsWith("src/")) return null;
-  if (targetRoom === "commands" && room !== "commands" && room !== "main.ts")
-    return "nothing imports commands/; move the shared part to the room that owns it";
-  if (room === "hosts" && targetRoom === "hosts") return forbiddenInHosts(path.split("/")[2], target.split("/")[2]);
-  if (room !== "core") return forbiddenEdge(room, targetRoom);
-  if (targetRoom !== "core")
-    return `core/ imports nothing from ${targetRoom}/; declare a type in core/ and let the edge satisfy it`;
+  if (targetLayer === "commands" && layer !== "commands" && layer !== "main.ts")
+    return "nothing imports commands/; move the shared part to the layer that owns it";
+  if (layer === "hosts" && targetLayer === "hosts") return findHostsViolation(path.split("/")[2], target.split("/")[2]);
+  if (layer !== "core") return findEdgeViolation(layer, targetLayer);
+  if (targetLayer !== "core")
+    return `core/ imports nothing from ${targetLayer}/; declare a type in core/ and let the edge satisfy it`;
   if (deciders.test(target) && !path.startsWith("src/core/reports/"))
     return "a verdict enters core/reports in one place; call `report` of core/reports/report.ts";
-  return forbiddenInCore(coreRoomOf(path), coreRoomOf(target));
+  return findCoreViolation(getCoreLayer(path), getCoreLayer(target));
 }
 
-/** `src/core/delivery/sending/send-result.ts` → `delivery/sending`; a file in no room is named by its path below `src/core/`. */
-function coreRoomOf(path) {
+/** `src/core/delivery/sending/send-result.ts` → `delivery/sending`; a file in no layer is named by its path below `src/core/`. */
+function getCoreLayer(path) {
   const inCore = path.slice("src/core/".length);
-  return coreRooms.find((room) => inCore.startsWith(`${room}/`)) ?? inCore;
+  return coreLayers.find((layer) => inCore.startsWith(`${layer}/`)) ?? inCore;
 }
 
-function forbiddenInCore(room, targetRoom) {
-  const from = coreRooms.indexOf(room);
-  const to = coreRooms.indexOf(targetRoom);
+function findCoreViolation(layer, targetLayer) {
+  const from = coreLayers.indexOf(layer);
+  const to = coreLayers.indexOf(targetLayer);
   if (from === -1)
-    return room.includes("/")
-      ? `core/${room} is in no room of the core; add it to \`coreFolders\` or \`innerRooms\` in lint/room-order.ts`
+    return layer.includes("/")
+      ? `core/${layer} is in no layer of the core; add it to \`coreFolders\` or \`innerLayers\` in lint/layer-order.ts`
       : null;
   return to === -1 || to > from
-    ? `core/${room} may not know core/${targetRoom}; pass the value in, or move the shared part to a room before both`
+    ? `core/${layer} may not import core/${targetLayer}; pass the value in, or move the shared part to a layer before both`
     : null;
 }
 
-/** Only the files directly in `src/hosts/` know more than one host. */
-function forbiddenInHosts(folder, target) {
+/** Only the files directly in `src/hosts/` import more than one host. */
+function findHostsViolation(folder, target) {
   if (folder.endsWith(".ts") || target === folder || target === "shared") return null;
-  return `hosts/${folder} may not know hosts/${target}; move the shared part to hosts/shared`;
+  return `hosts/${folder} may not import hosts/${target}; move the shared part to hosts/shared`;
 }
 
 const gitHubPackages = /^(@octokit\/|probot$)/;
 const kindFields = new Set(["type", "destinationType"]);
 const kindNames = /^(webhook|history|commitStatus|checkRun|pullRequestComment|deployment|environment|repositoryDispatch)$/;
 
-const oneDoor = {
+const noDestinationSpecifics = {
   create(context) {
     const path = pathInRepository(context.filename, context.cwd);
     if (!path.startsWith("src/") || isTest(path)) return {};
     return {
       ImportDeclaration(node) {
         if (gitHubPackages.test(node.source.value) && !path.startsWith("src/hosts/github/"))
-          context.report({ node, message: "Only hosts/github knows GitHub's clients. Remedy: use ports/git-host.ts." });
+          context.report({ node, message: "Only hosts/github imports GitHub's clients. Remedy: use ports/git-host.ts." });
       },
       BinaryExpression(node) {
         const left = node.left.expression ?? node.left;
         if (kindFields.has(left.property?.name ?? left.name) && kindNames.test(node.right.value))
           context.report({
             node,
-            message: "A destination's type is not compared. Remedy: ask `getDestinationTraits` or `isOnHost` (core/destination).",
+            message:
+              "A destination's type is not compared. Remedy: call `getDestinationTraits` or `isOnHost` (core/destination).",
           });
       },
     };
   },
 };
 
-/** A room that is missing from `edgeRooms` is refused too, because it could otherwise import anything. */
-function forbiddenEdge(room, targetRoom) {
-  if (room.endsWith(".ts") || targetRoom === "core") return null;
-  const from = edgeRooms.indexOf(room);
-  const to = edgeRooms.indexOf(targetRoom);
-  if (from === -1) return `${room}/ has no place in the order of the edges; add it to \`edgeRooms\` in lint/room-order.ts`;
-  if (to === -1) return `${targetRoom} is in no room that ${room}/ may know; move the shared part to a room before ${room}/`;
+/** A layer that is missing from `edgeLayers` is rejected too, because it could otherwise import anything. */
+function findEdgeViolation(layer, targetLayer) {
+  if (layer.endsWith(".ts") || targetLayer === "core") return null;
+  const from = edgeLayers.indexOf(layer);
+  const to = edgeLayers.indexOf(targetLayer);
+  if (from === -1) return `${layer}/ has no place in the order of the edges; add it to \`edgeLayers\` in lint/layer-order.ts`;
+  if (to === -1)
+    return `${targetLayer} is in no layer that ${layer}/ may import; move the shared part to a layer before ${layer}/`;
   return to > from
-    ? `${room}/ may not know ${targetRoom}/; pass the value in, or move the shared part to a room before both`
+    ? `${layer}/ may not import ${targetLayer}/; pass the value in, or move the shared part to a layer before both`
     : null;
 }
 
-const rooms = {
+const noUpwardImport = {
   create(context) {
     const path = pathInRepository(context.filename, context.cwd);
     if (isTest(path)) return {};
     return {
       ImportDeclaration(node) {
         const target = resolveImport(path, node.source.value);
-        // A reader of a former release fills in the types of the room that calls it.
+        // A parser of legacy data fills in the types of the layer that calls it.
         const isReadersType = path.startsWith("src/core/legacy/") && node.importKind === "type";
-        const reason = target === null || isReadersType ? null : forbidden(path, target);
-        if (reason !== null) context.report({ node, message: `${path} may not import ${target}: ${reason}.` });
+        const reason = target === null || isReadersType ? null : findViolation(path, target);
+        if (reason !== null) context.report({ node, message: `${path} imports ${target}: ${reason}.` });
       },
     };
   },
@@ -206,12 +208,12 @@ const outsideTests = (check) => ({
 });
 
 export default {
-  meta: { name: "house" },
+  meta: { name: "signalman" },
   rules: {
-    "core-is-pure": coreIsPure,
-    "stream-groups": outsideTests(checkStreamGroups),
-    rooms,
-    "one-door": oneDoor,
-    "one-answer": outsideTests(checkOneAnswer),
+    "no-effects-in-core": noEffectsInCore,
+    "no-direct-stream-change": outsideTests(checkStreamGroups),
+    "no-upward-import": noUpwardImport,
+    "no-destination-specifics": noDestinationSpecifics,
+    "no-derived-app-facts": outsideTests(checkAppFacts),
   },
 };

@@ -1,13 +1,13 @@
 /**
- * `one-answer`: the judge says what an app is called, where it runs, in which version, and whether it is healthy. An output reads
- * that, and does not work it out again. Only the wiring knows the room that reads workloads.
+ * `no-derived-app-facts`: the evaluation determines an app's name, stage, version and health. An output reads them, and does not
+ * derive them again. Only the wiring imports the layer that reads workloads.
  */
 
-/** The judge makes the verdicts on bundles, and `core/workloads` adds their Pods' causes. */
-const makers = /^src\/core\/(?:app|fleet|verdict|workloads)\//;
+/** These layers compute the verdicts on bundles, and `core/workloads` adds their Pods' causes. */
+const producers = /^src\/core\/(?:app|fleet|verdict|workloads)\//;
 
-/** The names that only the makers use, each with what it answers and with the one other file that may use it. */
-const answers = new Map([
+/** The names that only the producers use, each with the fact that it computes and the one other file that may use it. */
+const restrictedNames = new Map([
   ["alone", ["a bundle's verdict"]],
   ["splitCertainStageName", ["the stage in an app's name", "src/core/message/sentences/app-text.ts"]],
   ["findStageInPaths", ["the stage in an app's name", "src/core/message/sentences/app-text.ts"]],
@@ -29,34 +29,34 @@ const workloadsWiring = new Set([
 ]);
 
 /** Returns the rule's visitors for the file at `path`, which is no test. */
-export function checkOneAnswer(context, path) {
+export function checkAppFacts(context, path) {
   if (!path.startsWith("src/")) return {};
-  const isOutput = /^src\/(?:core|commands)\//.test(path) && !makers.test(path);
-  const refuse = (node, what) =>
+  const isOutput = /^src\/(?:core|commands)\//.test(path) && !producers.test(path);
+  const reject = (node, what) =>
     context.report({
       node,
-      message: `no output works out ${what} by itself. Remedy: read it from the verdict, or ask core/app.`,
+      message: `an output may not derive ${what}. Remedy: read it from the verdict, or from core/app.`,
     });
   const check = (node, name) => {
-    const [what, exception] = answers.get(name) ?? [];
-    if (isOutput && what !== undefined && path !== exception) refuse(node, what);
+    const [what, exception] = restrictedNames.get(name) ?? [];
+    if (isOutput && what !== undefined && path !== exception) reject(node, what);
   };
   return {
     ImportSpecifier: (node) => check(node, node.imported.name),
     MemberExpression(node) {
       check(node, node.property.name);
-      if (isOutput && node.object.name === "bundle" && node.property.name === "failed") refuse(node, "a bundle's verdict");
+      if (isOutput && node.object.name === "bundle" && node.property.name === "failed") reject(node, "a bundle's verdict");
     },
     Property(node) {
       if (node.parent.type === "ObjectPattern") check(node, node.key.name);
       else if (isOutput && node.key.name === "isProduction" && ["Literal", "UnaryExpression"].includes(node.value.type))
-        refuse(node, "whether a stage is production");
+        reject(node, "whether a stage is production");
     },
     ImportDeclaration(node) {
       if (node.source.value.includes("/workloads/") && !path.includes("/workloads/") && !workloadsWiring.has(path))
         context.report({
           node,
-          message: "only the wiring knows how workloads are read. Remedy: take the cause from the verdict.",
+          message: "only the wiring may import core/workloads. Remedy: take the cause from the verdict.",
         });
     },
   };
