@@ -1,11 +1,7 @@
 import { serializeEvent } from "../../src/core/message/event-document.ts";
 import { createSampleMessage } from "../../src/core/message/sample-message.ts";
-import {
-  commentDataSchema,
-  eventDataSchema,
-  statusContextSchema,
-  templateContextSchema,
-} from "../../src/core/event-schema/event-data.ts";
+import { commentDataSchema } from "../../src/core/event-schema/comment-data.ts";
+import { eventDataSchema, statusContextSchema, templateContextSchema } from "../../src/core/event-schema/event-data.ts";
 import { fieldRows } from "./field-rows.ts";
 import { shownJson } from "./shown-json.ts";
 import { tableRow } from "./table-row.ts";

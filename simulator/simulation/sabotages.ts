@@ -1,6 +1,7 @@
 import { noError } from "../../src/core/fleet/errors/read-error.ts";
 import type { CoreState } from "../../src/core/state/core-state.ts";
-import type { BundleDeploymentRecord, FleetChange, FleetRecord, GitRepoRecord } from "../../src/core/fleet/record.ts";
+import type { BundleDeploymentRecord } from "../../src/core/fleet/bundle-record.ts";
+import type { FleetChange, FleetRecord, GitRepoRecord } from "../../src/core/fleet/record.ts";
 import type { Send } from "../../src/core/delivery/stream/effect.ts";
 import { isGroupStream } from "../../src/core/group/repository-group.ts";
 import type { EventType } from "../../src/core/notification/rule.ts";

@@ -18,8 +18,6 @@ import {
   readWatchEvents,
 } from "./api-response.ts";
 
-export { type ListPage } from "./api-response.ts"; // MOVED
-
 /** The timeout for a read or write of one object. The API server itself ends a request after 60 s. */
 const kubernetesRequestMs = 10_000;
 /** The timeout for one page of a list, even if data is still arriving. */

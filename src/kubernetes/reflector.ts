@@ -11,8 +11,6 @@ import { ReflectorStats } from "./reflector-stats.ts";
 import { createStatusError } from "./status-error.ts";
 import { type ReflectorProblemHandlers, ReflectorProblemReporter } from "./reflector-problems.ts";
 
-export { type ReflectorProblem } from "./reflector-problems.ts"; // MOVED
-
 /** Everything is listed again this often, ±20 %, to find and count changes that a watch missed. */
 const relistMs = 900_000;
 

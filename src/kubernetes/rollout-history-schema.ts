@@ -1,5 +1,6 @@
 import { z } from "zod";
-import { storedGateTime, storedReason as reason } from "../core/delivery/storage/stored-message.ts";
+import { storedGateTime } from "../core/delivery/storage/stored-message.ts";
+import { storedReason as reason } from "../core/delivery/storage/stored-pull-request.ts";
 import type { Shape } from "../core/delivery/storage/shape.ts";
 import { storedAppName } from "../core/delivery/storage/stored-named-apps.ts";
 import type { BundleNames } from "../core/message/history/bundles-report.ts";

@@ -1,7 +1,7 @@
 import { getBundleApp } from "../../core/app/app-resolver.ts";
 import { type AppHealth, getBlockingFailure, computeAppHealth } from "../../core/app/health.ts";
 import { hasMissedCheckins } from "../../core/fleet/checkins.ts";
-import type { BundleOnCluster } from "../../core/verdict/rollout.ts";
+import type { BundleOnCluster } from "../../core/verdict/bundle-on-cluster.ts";
 import { type SurveyedGitRepo, type FleetSurvey, getGitRepoFullName } from "./survey.ts";
 import { blocksCommit } from "../../core/verdict/reasons/reason-codes.ts";
 

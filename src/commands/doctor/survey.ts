@@ -1,7 +1,8 @@
 import { completeNotifications } from "../../core/active-rules/change-notifications.ts";
 import { type AppResolver, createAppResolver } from "../../core/app/app-resolver.ts";
-import type { GitRepoView } from "../../core/fleet/inventory.ts";
-import type { BundleDeploymentRecord, GitRepoRecord } from "../../core/fleet/record.ts";
+import type { GitRepoView } from "../../core/fleet/git-repo-view.ts";
+import type { BundleDeploymentRecord } from "../../core/fleet/bundle-record.ts";
+import type { GitRepoRecord } from "../../core/fleet/record.ts";
 import { allowAnyRepository, createRepositoryPolicy } from "../../core/notification/resolving/repository-policy.ts";
 import { updateGitRepoMemory } from "../../core/reconcile/decide-git-repo.ts";
 import { GitRepoEvaluator } from "../../core/reconcile/git-repo-evaluator.ts";

@@ -1,7 +1,8 @@
 import { summarizeError } from "../../core/message/errors/error-text.ts";
 import type { ClusterVerdict } from "../../core/verdict/clusters/count-clusters.ts";
 import { remedyAdvice, formatRemedyIntro } from "../../core/verdict/failures/remedies.ts";
-import type { Reason, Remedy } from "../../core/verdict/rollout.ts";
+import type { Reason } from "../../core/verdict/rollout.ts";
+import type { Remedy } from "../../core/verdict/failures/failure.ts";
 import { type ExplainContext, isCoveredByFailure, formatReasonLine, formatStateLine, formatPollingError } from "./explanation.ts";
 import type { LiveVerdict } from "./verdicts.ts";
 import { applyAppNamesToCause, formatCause } from "../../core/message/sentences/cause-text.ts";

@@ -1,5 +1,5 @@
 import { hasMissedCheckins } from "../../core/fleet/checkins.ts";
-import type { GitRepoView } from "../../core/fleet/inventory.ts";
+import type { GitRepoView } from "../../core/fleet/git-repo-view.ts";
 import { toObjectKey } from "../../core/fleet/record-key.ts";
 import { type OfflineCluster, formatOfflineClusters } from "../../core/history/queries/offline-clusters.ts";
 import { limits } from "../../core/limits.ts";

@@ -1,5 +1,5 @@
 import { systemClock } from "../../clock/system-clock.ts";
-import type { GitRepoView } from "../../core/fleet/inventory.ts";
+import type { GitRepoView } from "../../core/fleet/git-repo-view.ts";
 import { WakeTimer } from "../../core/verdict/wake-timer.ts";
 import { slowStartMs } from "../../core/verdict/bundles/bundle-problem.ts";
 import type { WorkloadAccess } from "../../core/workloads/access.ts";

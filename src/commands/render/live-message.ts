@@ -13,7 +13,8 @@ import type { RepositoryHost } from "../../ports/ports.ts";
 import type { LiveEvent } from "./live-events.ts";
 import { getTestStreamKey } from "./test-message.ts";
 import { addChangesToMessage, updateLastRun } from "../../core/reports/changes/since-last-run.ts";
-import { emptyJournal, observeRollout, seenCommitsMax } from "../../core/delivery/stream/journal.ts";
+import { emptyJournal, seenCommitsMax } from "../../core/delivery/stream/journal.ts";
+import { observeRollout } from "../../core/delivery/stream/observe-rollout.ts";
 import { setHostPages } from "../../core/message/links/commit-urls.ts";
 import { setAcceptedStages } from "../../core/message/rule-filter.ts";
 

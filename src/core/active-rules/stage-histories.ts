@@ -1,5 +1,5 @@
 import { listStreamsByName } from "../delivery/stream/state.ts";
-import type { GitRepoView } from "../fleet/inventory.ts";
+import type { GitRepoView } from "../fleet/git-repo-view.ts";
 import type { GitRepoRecord } from "../fleet/record.ts";
 import { compareStageNames } from "../fleet/stage-names.ts";
 import { isHistoryRule } from "../notification/resolving/context-conflicts.ts";

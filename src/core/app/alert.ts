@@ -1,7 +1,8 @@
 import { toShortHash } from "../fleet/short-hash.ts";
 import { limits } from "../limits.ts";
 import type { WakeTimer } from "../verdict/wake-timer.ts";
-import type { BundleOnCluster, Rollout, TargetBundle } from "../verdict/rollout.ts";
+import type { BundleOnCluster } from "../verdict/bundle-on-cluster.ts";
+import type { Rollout, TargetBundle } from "../verdict/rollout.ts";
 import { mayBeOnTarget } from "../verdict/bundles/target-bundles.ts";
 import { type AppHealth, type Severity, getBlockingFailure } from "./health.ts";
 

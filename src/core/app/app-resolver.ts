@@ -1,5 +1,6 @@
 import { computeBundleName } from "../fleet/bundle-name.ts";
-import type { AppName, BundleApps, BundleRecord, GitRepoRecord } from "../fleet/record.ts";
+import type { AppName, BundleApps, GitRepoRecord } from "../fleet/record.ts";
+import type { BundleRecord } from "../fleet/bundle-record.ts";
 import type { Ledger } from "../pull-requests/ledger.ts";
 import type { Rollout } from "../verdict/rollout.ts";
 import { parseAppFolder, createNameShortener } from "./folder.ts";

@@ -1,10 +1,11 @@
-import type { BundleRecord } from "../fleet/record.ts";
+import type { BundleRecord } from "../fleet/bundle-record.ts";
 import { getShortImageName } from "../fleet/image-name.ts";
 import { type Version, normalizeVersions } from "../fleet/version.ts";
 import type { Ledger } from "../pull-requests/ledger.ts";
 import { computeBundleTags } from "../pull-requests/bundle-tags.ts";
 import type { BundleTags } from "../pull-requests/value-tags.ts";
-import type { BundleFacts, Rollout } from "../verdict/rollout.ts";
+import type { BundleFacts } from "../verdict/bundles/facts.ts";
+import type { Rollout } from "../verdict/rollout.ts";
 import { getTargetVersions, listRunningImages } from "../verdict/bundles/running-images.ts";
 import { truncate } from "../text/truncate.ts";
 import { toOneLine } from "../text/one-line.ts";

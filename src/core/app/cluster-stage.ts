@@ -1,4 +1,5 @@
-import type { ClusterRecord, StageTarget } from "../fleet/record.ts";
+import type { ClusterRecord } from "../fleet/record.ts";
+import type { StageTarget } from "../fleet/bundle-record.ts";
 import { isProductionName, detectStage } from "../fleet/stage-names.ts";
 import { unnamedStage } from "../verdict/empty-values.ts";
 import { readStageLabels } from "./labels.ts";

@@ -1,6 +1,7 @@
 import { limits } from "../limits.ts";
 import type { WakeTimer } from "../verdict/wake-timer.ts";
-import type { BundleOnCluster, Rollout, TargetBundle } from "../verdict/rollout.ts";
+import type { BundleOnCluster } from "../verdict/bundle-on-cluster.ts";
+import type { Rollout, TargetBundle } from "../verdict/rollout.ts";
 import type { EvaluationTiming } from "../verdict/scope.ts";
 import { type Alert, hasFailedOn } from "./alert.ts";
 import { isOnlyEdited } from "./health.ts";

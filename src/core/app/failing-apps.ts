@@ -1,6 +1,7 @@
 import { toShortHash } from "../fleet/short-hash.ts";
 import type { WakeTimer } from "../verdict/wake-timer.ts";
-import type { BundleOnCluster, Rollout, TargetBundle } from "../verdict/rollout.ts";
+import type { BundleOnCluster } from "../verdict/bundle-on-cluster.ts";
+import type { Rollout, TargetBundle } from "../verdict/rollout.ts";
 import type { Stage } from "../verdict/stage.ts";
 import { type Alert, computeDesiredAlert, hasLeftTarget, isBlocked } from "./alert.ts";
 import type { AppIdentity, AppResolver } from "./app-resolver.ts";

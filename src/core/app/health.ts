@@ -1,6 +1,8 @@
 import { limits } from "../limits.ts";
 import { isGitRepoFailure } from "../verdict/bundles/bundle-failure.ts";
-import type { BundleOnCluster, Failure, Rollout, TargetBundle } from "../verdict/rollout.ts";
+import type { BundleOnCluster } from "../verdict/bundle-on-cluster.ts";
+import type { Failure } from "../verdict/failures/failure.ts";
+import type { Rollout, TargetBundle } from "../verdict/rollout.ts";
 import { isPartlyApplied } from "../verdict/bundles/target-bundles.ts";
 import type { failureSeverities } from "../event-schema/app-data.ts";
 import { findFailedServer } from "../fleet/errors/job-error.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { sampleGitRepo } from "../../../test/support/samples/rollout.ts";
 import { computeBundleName } from "../fleet/bundle-name.ts";
-import type { BundleRecord } from "../fleet/record.ts";
+import type { BundleRecord } from "../fleet/bundle-record.ts";
 import { type NamingInput, computeAppNames } from "./name.ts";
 import { resolveStage, formatStage } from "./stage.ts";
 

@@ -1,5 +1,6 @@
 import { getHelmOpName } from "../fleet/helm-op.ts";
-import type { AppName, BundleApps, BundleRecord, GitRepoRecord } from "../fleet/record.ts";
+import type { AppName, BundleApps, GitRepoRecord } from "../fleet/record.ts";
+import type { BundleRecord } from "../fleet/bundle-record.ts";
 import { createNameShortener } from "./folder.ts";
 import { type Labelled, readStageLabels } from "./labels.ts";
 import { type ProductionByBundle, dropUnverifiedStages } from "./stage-guesses.ts";

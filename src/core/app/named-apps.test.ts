@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { sampleRollout } from "../../../test/support/samples/rollout.ts";
 import { readBundleContent } from "../../kubernetes/versions/bundle-versions.ts";
-import type { BundleRecord } from "../fleet/record.ts";
+import type { BundleRecord } from "../fleet/bundle-record.ts";
 import type { Version } from "../fleet/version.ts";
 import { formatAppWithVersion } from "../message/sentences/app-text.ts";
 import { computeChangesSince } from "../message/changes.ts";

@@ -1,5 +1,6 @@
 import { isTruncatedBundleName } from "../fleet/bundle-name.ts";
-import type { AppName, BundleRecord } from "../fleet/record.ts";
+import type { AppName } from "../fleet/record.ts";
+import type { BundleRecord } from "../fleet/bundle-record.ts";
 import { toStagePattern, getStageNameRank, findStageWord, splitNameWords } from "../fleet/stage-names.ts";
 import { parseRepositoryKey } from "../git/parse-repository.ts";
 import { type AppFolder, parseAppFolder } from "./folder.ts";

@@ -5,8 +5,6 @@ import { eventTypes } from "./event-types.ts";
 import { eventRolloutSchema } from "./rollout-data.ts";
 import { eventInstallationSchema, eventTargetSchema, eventTimeSchema } from "./shared-data.ts";
 
-export { commentDataSchema, type CommentData } from "./comment-data.ts"; // MOVED
-
 const stage = z.string().describe('Stage name (the last, if there are several). If unknown, "" (omitted in format: event)');
 const stages = z.array(z.string()).describe("Stages affected by the event, in order. `when` is evaluated for each stage");
 const production = z.boolean().describe("False only if all affected stages are known to be pre-production");

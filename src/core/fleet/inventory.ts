@@ -10,8 +10,6 @@ import { StringPool } from "./string-pool.ts";
 import { ClusterIndex } from "./cluster-index.ts";
 import type { GitRepoView } from "./git-repo-view.ts";
 
-export { type GitRepoView } from "./git-repo-view.ts"; // MOVED
-
 /** The objects under a GitRepo's name: Fleet links Bundles and BundleDeployments to it by namespace and name, not by uid. */
 interface GitRepoObjects {
   gitRepo: GitRepoRecord | null;

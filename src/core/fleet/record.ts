@@ -3,9 +3,6 @@ import type { LabelSelector } from "./label-selector.ts";
 import type { BundleDeploymentRecord, BundleRecord } from "./bundle-record.ts";
 import type { ConditionRecord } from "./condition.ts";
 
-export { type StageTarget, type BundleRecord, type BundleDeploymentRecord, type DeploymentLocation } from "./bundle-record.ts"; // MOVED
-export { type ConditionRecord } from "./condition.ts"; // MOVED
-
 /**
  * Fleet's objects, reduced to the fields that Signalman needs. A raw object is projected to a record at decoding and is never
  * kept whole. Fleet omits false booleans and zero counts (`fleet-facts.md` §1.3); the records hold the explicit value.

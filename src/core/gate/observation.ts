@@ -1,6 +1,6 @@
 import { getProvenCheckinMs } from "../fleet/checkins.ts";
 import { hash } from "node:crypto";
-import type { GitRepoView } from "../fleet/inventory.ts";
+import type { GitRepoView } from "../fleet/git-repo-view.ts";
 import { getClusterKey } from "../fleet/record-key.ts";
 import type { EvaluatedDeployment } from "../verdict/clusters/evaluate-deployment.ts";
 import type { RolloutEvaluation } from "../verdict/evaluate.ts";

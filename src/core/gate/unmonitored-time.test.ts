@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { sampleRollout } from "../../../test/support/samples/rollout.ts";
-import type { GitRepoView } from "../fleet/inventory.ts";
+import type { GitRepoView } from "../fleet/git-repo-view.ts";
 import type { Rule } from "../notification/rule.ts";
 import type { RolloutEvaluation } from "../verdict/evaluate.ts";
 import { buildCurrentGateStatus } from "./gate-status.ts";

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import type { BundleFacts, TargetBundle } from "../verdict/rollout.ts";
+import type { BundleFacts } from "../verdict/bundles/facts.ts";
+import type { TargetBundle } from "../verdict/rollout.ts";
 import { computeChangesSince } from "./changes.ts";
 
 const facts = (name: string, more: Partial<BundleFacts> = {}): BundleFacts => ({ name, revision: "1", ...more });

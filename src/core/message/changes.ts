@@ -4,7 +4,8 @@ import { type Version, normalizeVersions, getByVariant } from "../fleet/version.
 import { limits } from "../limits.ts";
 import type { BeforeAndAfter, BundleChange, RolloutChanges } from "../verdict/bundles/bundle-changes.ts";
 import { isBundleTouched } from "../verdict/bundles/bundle-difference.ts";
-import type { BundleFacts, TargetBundle } from "../verdict/rollout.ts";
+import type { BundleFacts } from "../verdict/bundles/facts.ts";
+import type { TargetBundle } from "../verdict/rollout.ts";
 import { getVersionsReadOn } from "../verdict/bundles/running-images.ts";
 import { truncate } from "../text/truncate.ts";
 import { toOneLine } from "../text/one-line.ts";

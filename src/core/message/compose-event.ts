@@ -1,5 +1,6 @@
 import type { EventType } from "../notification/rule.ts";
-import type { Failure, RolloutKey } from "../verdict/rollout.ts";
+import type { Failure } from "../verdict/failures/failure.ts";
+import type { RolloutKey } from "../verdict/rollout.ts";
 import { messageTextMax, toMessageGitRepo } from "./compose.ts";
 import { shortenError } from "./errors/error-text.ts";
 import type { Message, MessageCluster, MessageGitRepo } from "./message.ts";

@@ -1,5 +1,6 @@
 import { type BundleDifference, compareBundleFacts } from "../verdict/bundles/bundle-difference.ts";
-import type { BundleFacts, TargetBundle } from "../verdict/rollout.ts";
+import type { BundleFacts } from "../verdict/bundles/facts.ts";
+import type { TargetBundle } from "../verdict/rollout.ts";
 import { listFilesInBundle } from "./bundle-folders.ts";
 import { type FileLocation, anyFolder, isLocationRuledOut, mayAffectGitRepo, pickNearestLocation } from "./folders.ts";
 import type { Entry } from "./entry.ts";

@@ -1,5 +1,7 @@
 import { isInSelection } from "../verdict/bundles/cluster-selection.ts";
-import type { BundleFacts, BundleOnCluster, TargetBundle, TargetBundles } from "../verdict/rollout.ts";
+import type { BundleFacts } from "../verdict/bundles/facts.ts";
+import type { BundleOnCluster } from "../verdict/bundle-on-cluster.ts";
+import type { TargetBundle, TargetBundles } from "../verdict/rollout.ts";
 import type { Entry } from "./entry.ts";
 import { getEntryBundles, isEntryOpen } from "./ledger.ts";
 import { markTraceUnknown } from "./trace.ts";

@@ -1,4 +1,5 @@
-import type { PodFailureKind, Remedy } from "../verdict/rollout.ts";
+import type { PodFailureKind } from "../verdict/rollout.ts";
+import type { Remedy } from "../verdict/failures/failure.ts";
 import type { UnconfirmedReason } from "./unconfirmed.ts";
 
 /**

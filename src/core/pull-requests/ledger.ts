@@ -1,4 +1,4 @@
-import type { BundleFacts } from "../verdict/rollout.ts";
+import type { BundleFacts } from "../verdict/bundles/facts.ts";
 import type { EntryState } from "./entry-state.ts";
 import type { Entry, EntryDetails } from "./entry.ts";
 import { mayAffectGitRepo } from "./folders.ts";

@@ -2,7 +2,8 @@ import { computeBundleName, isTruncatedBundleName } from "../fleet/bundle-name.t
 import { isSameValue } from "../fleet/same-record.ts";
 import type { RolloutChanges } from "../verdict/bundles/bundle-changes.ts";
 import { mayBeOnTarget } from "../verdict/bundles/target-bundles.ts";
-import type { BundleFacts, Rollout, TargetBundles } from "../verdict/rollout.ts";
+import type { BundleFacts } from "../verdict/bundles/facts.ts";
+import type { Rollout, TargetBundles } from "../verdict/rollout.ts";
 import { listEnclosingFolders } from "./bundle-folders.ts";
 import { markEntryLost, hasLostChangedClusters } from "./changed-clusters.ts";
 import type { Entry } from "./entry.ts";

@@ -11,9 +11,6 @@ import {
   withEntryDetails,
 } from "./ledger.ts";
 
-export { type SuccessSnapshot, applySuccess, recordLaterEdits } from "./apply-success.ts"; // MOVED
-export { applyRevertsAndReturns } from "./reverts.ts"; // MOVED
-
 // What all transitions of an entry's state share. reverts.ts, apply-success.ts, failures.ts and failed-job.ts choose the state.
 
 /** A state without the fields that describe the target. */

@@ -1,4 +1,4 @@
-import type { GitRepoView } from "../fleet/inventory.ts";
+import type { GitRepoView } from "../fleet/git-repo-view.ts";
 import type { FleetRecord, RecordChange } from "../fleet/record.ts";
 import { isSameValue } from "../fleet/same-record.ts";
 import type { CoreState } from "../state/core-state.ts";

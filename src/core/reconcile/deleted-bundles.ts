@@ -1,4 +1,5 @@
-import type { GitRepoView, Inventory } from "../fleet/inventory.ts";
+import type { GitRepoView } from "../fleet/git-repo-view.ts";
+import type { Inventory } from "../fleet/inventory.ts";
 import { getHelmOpName } from "../fleet/helm-op.ts";
 import { getClusterKey } from "../fleet/record-key.ts";
 import { type DeletedBundle, toDeploymentTombstone, buildTombstoneRecords } from "../fleet/tombstones.ts";

@@ -1,5 +1,5 @@
 import { buildStreamIdentity, toStreamKey } from "../delivery/stream/stream.ts";
-import type { GitRepoView } from "../fleet/inventory.ts";
+import type { GitRepoView } from "../fleet/git-repo-view.ts";
 import { toShortHash } from "../fleet/short-hash.ts";
 import type { Rule } from "../notification/rule.ts";
 import { WakeTimer } from "../verdict/wake-timer.ts";

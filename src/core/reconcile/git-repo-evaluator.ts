@@ -1,4 +1,4 @@
-import type { GitRepoView } from "../fleet/inventory.ts";
+import type { GitRepoView } from "../fleet/git-repo-view.ts";
 import { getHealthyForMs } from "../gate/gate-durations.ts";
 import { parseRepository } from "../git/parse-repository.ts";
 import { isHistoryRule } from "../notification/resolving/context-conflicts.ts";
@@ -11,7 +11,8 @@ import { type RolloutEvaluation, evaluateTargets } from "../verdict/evaluate.ts"
 import type { Rollout } from "../verdict/rollout.ts";
 import { type TargetPartition, unnamedTargetMatch } from "../verdict/scope.ts";
 import { type Stage, getClusterStageName } from "../verdict/stage.ts";
-import { type RolloutMemory, recordBranchHead } from "../verdict/tracking/track.ts";
+import type { RolloutMemory } from "../verdict/tracking/memory.ts";
+import { recordBranchHead } from "../verdict/tracking/commit-proof.ts";
 import { createStageFilter } from "./counted-stages.ts";
 import { type WorkloadExplainer, createWorkloadExplainer } from "./explain-workloads.ts";
 import { hideForeignCommit } from "./foreign-commit.ts";

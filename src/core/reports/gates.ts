@@ -1,5 +1,5 @@
 import { reconcileGate } from "./commits/reconcile-gate.ts";
-import type { GitRepoView } from "../fleet/inventory.ts";
+import type { GitRepoView } from "../fleet/git-repo-view.ts";
 import { type WatchedInterval, buildGateObservation } from "../gate/observation.ts";
 import type { RolloutEvaluation } from "../verdict/evaluate.ts";
 import type { CoreState } from "../state/core-state.ts";

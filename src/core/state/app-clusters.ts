@@ -1,5 +1,5 @@
 import { getBundleApp } from "../app/app-resolver.ts";
-import type { GitRepoView } from "../fleet/inventory.ts";
+import type { GitRepoView } from "../fleet/git-repo-view.ts";
 import { getNamespaceOwnerKey } from "../fleet/platform-namespace.ts";
 import { getClusterKey } from "../fleet/record-key.ts";
 import { parseRepositoryKey } from "../git/parse-repository.ts";

@@ -2,9 +2,11 @@ import { type ProductionByBundle, isAnyProduction } from "../app/stage-guesses.t
 import { type GitRepoNames, type NamingHistory, type NamingInput, hasSeveralApps, computeAppNames } from "../app/name.ts";
 import { listStreamsByName } from "../delivery/stream/state.ts";
 import type { StreamState } from "../delivery/stream/stream.ts";
-import type { GitRepoView, Inventory } from "../fleet/inventory.ts";
+import type { GitRepoView } from "../fleet/git-repo-view.ts";
+import type { Inventory } from "../fleet/inventory.ts";
 import { getClusterKey } from "../fleet/record-key.ts";
-import type { BundleDeploymentRecord, BundleRecord, GitRepoRecord } from "../fleet/record.ts";
+import type { BundleDeploymentRecord, BundleRecord } from "../fleet/bundle-record.ts";
+import type { GitRepoRecord } from "../fleet/record.ts";
 import { isSameValue } from "../fleet/same-record.ts";
 import { parseRepositoryKey } from "../git/parse-repository.ts";
 import { hasSameRuleInputs } from "../notification/resolving/match.ts";

@@ -8,7 +8,8 @@ import {
 import { type ClusterStage, unnamedClusterStage } from "../app/stage.ts";
 import type { Inventory } from "../fleet/inventory.ts";
 import { getClusterKey, toObjectKey } from "../fleet/record-key.ts";
-import type { ClusterRecord, DeploymentLocation, StageTarget } from "../fleet/record.ts";
+import type { ClusterRecord } from "../fleet/record.ts";
+import type { DeploymentLocation, StageTarget } from "../fleet/bundle-record.ts";
 import { matchesCluster } from "../notification/resolving/matches-cluster.ts";
 import type { StageSources } from "../notification/resolving/stages.ts";
 import { findClusterTarget } from "./target-matcher.ts";

@@ -1,5 +1,5 @@
-import type { GitRepoView } from "../fleet/inventory.ts";
-import type { StageTarget } from "../fleet/record.ts";
+import type { GitRepoView } from "../fleet/git-repo-view.ts";
+import type { StageTarget } from "../fleet/bundle-record.ts";
 import { isSameValue } from "../fleet/same-record.ts";
 
 /** The targets of a GitRepo's bundles that name stages. */

@@ -1,6 +1,7 @@
 import type { Inventory } from "../fleet/inventory.ts";
 import { toObjectKey } from "../fleet/record-key.ts";
-import type { BundleDeploymentRecord, BundleRecord, ClusterRecord, RecordChange } from "../fleet/record.ts";
+import type { BundleDeploymentRecord, BundleRecord } from "../fleet/bundle-record.ts";
+import type { ClusterRecord, RecordChange } from "../fleet/record.ts";
 import { isSameRecord, isSameValue } from "../fleet/same-record.ts";
 
 export interface LostDeployment {

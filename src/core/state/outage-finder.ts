@@ -6,7 +6,8 @@ import { mayHaveChanged, filterOrAll } from "../pull-requests/ledger.ts";
 import type { Downtime, Outages } from "../pull-requests/outages.ts";
 import { hasChildBundles } from "../verdict/bundles/parent-bundle.ts";
 import { getDownSinceMs } from "../verdict/tracking/down-since.ts";
-import { type RolloutMemory, newMemory, updateMemory } from "../verdict/tracking/track.ts";
+import { type RolloutMemory, newMemory } from "../verdict/tracking/memory.ts";
+import { updateMemory } from "../verdict/tracking/track.ts";
 import type { CoreState } from "./core-state.ts";
 import { restoreGitRepoMemory } from "./restored-memory.ts";
 

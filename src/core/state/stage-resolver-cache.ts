@@ -1,4 +1,5 @@
-import type { GitRepoView, Inventory } from "../fleet/inventory.ts";
+import type { GitRepoView } from "../fleet/git-repo-view.ts";
+import type { Inventory } from "../fleet/inventory.ts";
 import type { FleetRecord, GitRepoRecord, RecordChange } from "../fleet/record.ts";
 import { isSameValue } from "../fleet/same-record.ts";
 import type { StageSources } from "../notification/resolving/stages.ts";

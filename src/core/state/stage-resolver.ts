@@ -1,7 +1,7 @@
 import { getGitRepoApp } from "../app/name.ts";
 import { type ClusterStage, listDistinctStages, resolveStage } from "../app/stage.ts";
-import type { GitRepoView } from "../fleet/inventory.ts";
-import type { DeploymentLocation } from "../fleet/record.ts";
+import type { GitRepoView } from "../fleet/git-repo-view.ts";
+import type { DeploymentLocation } from "../fleet/bundle-record.ts";
 import { getBaseStage, compareStageNames } from "../fleet/stage-names.ts";
 import type { TargetSet } from "../notification/rule.ts";
 import { type TargetMatch, type TargetPartition, unnamedTargetMatch } from "../verdict/scope.ts";

@@ -2,7 +2,8 @@ import { describe, expect, test } from "vitest";
 import { TargetMatcher } from "./target-matcher.ts";
 import { Inventory } from "../fleet/inventory.ts";
 import { projectObject } from "../fleet/project.ts";
-import type { BundleDeploymentRecord, FleetKind } from "../fleet/record.ts";
+import type { BundleDeploymentRecord } from "../fleet/bundle-record.ts";
+import type { FleetKind } from "../fleet/record.ts";
 import { buildTargetSet } from "../notification/resolving/target-set.ts";
 
 const set = buildTargetSet([

@@ -1,6 +1,7 @@
 import { getClusterKey, toObjectKey } from "../fleet/record-key.ts";
 import type { Inventory } from "../fleet/inventory.ts";
-import type { DeploymentLocation, ClusterRecord } from "../fleet/record.ts";
+import type { DeploymentLocation } from "../fleet/bundle-record.ts";
+import type { ClusterRecord } from "../fleet/record.ts";
 import { evictOldest } from "../git/evict-oldest.ts";
 import { matchesCluster } from "../notification/resolving/matches-cluster.ts";
 import type { TargetSet } from "../notification/rule.ts";

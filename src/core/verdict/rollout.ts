@@ -7,10 +7,6 @@ import type { BundleOnCluster } from "./bundle-on-cluster.ts";
 import type { BundleFacts } from "./bundles/facts.ts";
 import type { Failure, Remedy } from "./failures/failure.ts";
 
-export { type BundleOnCluster } from "./bundle-on-cluster.ts"; // MOVED
-export { type BundleFacts, type PartFacts, type RunningImages } from "./bundles/facts.ts"; // MOVED
-export { type Failure, type ClusterFailure, type Remedy } from "./failures/failure.ts"; // MOVED
-
 /** One attempt to deploy one commit of a GitRepo to its clusters. */
 export interface RolloutKey {
   readonly gitRepoUid: string;

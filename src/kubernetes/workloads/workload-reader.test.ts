@@ -3,7 +3,7 @@ import { allCases, type Case, cases, marker } from "../../../test/support/worklo
 import { clientWith } from "../../../test/support/workloads/downstream.ts";
 import { recordedObjects } from "../../../test/support/workloads/recorded.ts";
 import { VirtualClock } from "../../clock/virtual-clock.ts";
-import type { BundleDeploymentRecord } from "../../core/fleet/record.ts";
+import type { BundleDeploymentRecord } from "../../core/fleet/bundle-record.ts";
 import { formatSentence } from "../../core/message/sentences/sentence.ts";
 import { keepDetailedCause } from "../../core/workloads/pod-cause.ts";
 import type { WorkloadRead } from "../../core/workloads/workload-reads.ts";

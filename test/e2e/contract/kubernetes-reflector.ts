@@ -1,12 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { systemClock } from "../../../src/clock/system-clock.ts";
-import {
-  KubernetesClient,
-  type ListOptions,
-  type ListPage,
-  type KubernetesQuery,
-  type WatchOptions,
-} from "../../../src/kubernetes/client.ts";
+import { KubernetesClient, type ListOptions, type KubernetesQuery, type WatchOptions } from "../../../src/kubernetes/client.ts";
+import type { ListPage } from "../../../src/kubernetes/api-response.ts";
 import type { KubernetesObject } from "../../../src/kubernetes/kubernetes-object.ts";
 import { Reflector, type ReflectorOptions } from "../../../src/kubernetes/reflector.ts";
 import { credentialsOf } from "../../support/kubernetes/credentials-of.ts";

@@ -4,7 +4,8 @@ import { setShownStates } from "../../../src/core/delivery/stream/shown-states.t
 import { sampleRollout } from "../../support/samples/rollout.ts";
 import { collectResultsToReport } from "../../../src/core/reports/commits/commit-results.ts";
 import { advanceJournalTip } from "../../../src/core/reports/commits/tip.ts";
-import { type SeenCommit, emptyJournal, observeRollout } from "../../../src/core/delivery/stream/journal.ts";
+import { type SeenCommit, emptyJournal } from "../../../src/core/delivery/stream/journal.ts";
+import { observeRollout } from "../../../src/core/delivery/stream/observe-rollout.ts";
 import { AncestryCache } from "../../../src/core/git/ancestry-cache.ts";
 import { updateReflog } from "../../../src/core/git/reflog.ts";
 import type { CommitNode } from "../../../src/core/git/relation.ts";

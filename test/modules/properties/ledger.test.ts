@@ -7,7 +7,8 @@ import { markCulpritsFailed } from "../../../src/core/pull-requests/failures.ts"
 import { type Ledger, emptyLedger, isEntrySuccessful } from "../../../src/core/pull-requests/ledger.ts";
 import { advanceLedger } from "../../../src/core/pull-requests/advance-ledger.ts";
 import { assignImpacts } from "../../../src/core/pull-requests/impacts.ts";
-import { applySuccess, applyRevertsAndReturns } from "../../../src/core/pull-requests/transitions.ts";
+import { applySuccess } from "../../../src/core/pull-requests/apply-success.ts";
+import { applyRevertsAndReturns } from "../../../src/core/pull-requests/reverts.ts";
 import { brokenInvariants } from "../../support/samples/ledger-invariants.ts";
 
 // Pull requests set the same few values repeatedly, and Fleet jumps between their commits. The values are the ground truth.

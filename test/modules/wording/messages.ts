@@ -2,15 +2,13 @@ import { eventTypes } from "../../../src/core/event-schema/event-types.ts";
 import type { CommitResult, Message } from "../../../src/core/message/message.ts";
 import { type SampleOverrides, createSampleMessage } from "../../../src/core/message/sample-message.ts";
 import { formatMessageSummary } from "../../../src/core/message/sentences/summary.ts";
-import {
-  getMessageApps,
-  formatMessageStatement,
-  getMessageVerdict,
-} from "../../../src/core/message/sentences/message-verdict.ts";
+import { getMessageApps, getMessageVerdict } from "../../../src/core/message/sentences/message-verdict.ts";
+import { formatMessageStatement } from "../../../src/core/message/sentences/message-statement.ts";
 import { buildResultStatus, buildCommitStatus } from "../../../src/core/message/status/status-description.ts";
 import { type ReasonCode, reasonCodes } from "../../../src/core/verdict/reasons/reason-codes.ts";
 import { formatOverdueSentence } from "../../../src/core/verdict/reasons/reason-sentence.ts";
-import type { Failure, Reason } from "../../../src/core/verdict/rollout.ts";
+import type { Failure } from "../../../src/core/verdict/failures/failure.ts";
+import type { Reason } from "../../../src/core/verdict/rollout.ts";
 import { verdictTexts } from "../../../src/core/message/sentences/verdict-labels.ts";
 
 const failure = createSampleMessage("GitRepoFailed").rollout.failure!;

@@ -6,7 +6,7 @@ import { parse } from "yaml";
 import { appSecretName } from "../../../src/commands/setup/app-secret.ts";
 import { limits } from "../../../src/core/limits.ts";
 import { seenCommitsMax } from "../../../src/core/delivery/stream/journal.ts";
-import { queuedMessagesMax, queuedBytesMax } from "../../../src/core/delivery/stream/queue.ts";
+import { queuedMessagesMax, queuedBytesMax } from "../../../src/core/delivery/stream/enqueue.ts";
 import { deliveryBytesMax } from "../../../src/core/delivery/stream/delivery.ts";
 import { retryMaxMs } from "../../../src/core/delivery/stream/queue-head.ts";
 import { unknownHostInFlightMax, breakerFailures } from "../../../src/core/delivery/stream/endpoint.ts";

@@ -10,7 +10,9 @@ import { projectObject } from "../../../src/core/fleet/project.ts";
 import type { RecordChange, FleetKind } from "../../../src/core/fleet/record.ts";
 import { evaluateRollout, type RolloutEvaluation } from "../../../src/core/verdict/evaluate.ts";
 import type { ReadyRule } from "../../../src/core/verdict/ready-rule/ready-rule.ts";
-import { recordBranchHead, newMemory, updateMemory, type RolloutMemory } from "../../../src/core/verdict/tracking/track.ts";
+import { recordBranchHead } from "../../../src/core/verdict/tracking/commit-proof.ts";
+import { newMemory, type RolloutMemory } from "../../../src/core/verdict/tracking/memory.ts";
+import { updateMemory } from "../../../src/core/verdict/tracking/track.ts";
 import { gitRepoName, TruthStory } from "./truth-story.ts";
 
 export interface TruthWorldOptions {

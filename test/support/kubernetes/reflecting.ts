@@ -1,7 +1,8 @@
 import type { Clock } from "../../../src/clock/clock.ts";
 import type { KubernetesClient } from "../../../src/kubernetes/client.ts";
 import type { KubernetesObject } from "../../../src/kubernetes/kubernetes-object.ts";
-import { Reflector, type ReflectorOptions, type ReflectorProblem } from "../../../src/kubernetes/reflector.ts";
+import { Reflector, type ReflectorOptions } from "../../../src/kubernetes/reflector.ts";
+import type { ReflectorProblem } from "../../../src/kubernetes/reflector-problems.ts";
 import { toResourcePath } from "../../../src/kubernetes/resource-path.ts";
 import { resources } from "../../../src/kubernetes/resources.ts";
 

@@ -1,12 +1,15 @@
 import { bundle, bundleDeployment, cluster, gitRepo, job, shaOf } from "../../../bench/rollout-objects.ts";
 import { Inventory } from "../../../src/core/fleet/inventory.ts";
-import type { BundleDeploymentRecord, FleetRecord } from "../../../src/core/fleet/record.ts";
+import type { BundleDeploymentRecord } from "../../../src/core/fleet/bundle-record.ts";
+import type { FleetRecord } from "../../../src/core/fleet/record.ts";
 import { timingDefaults } from "../../../src/core/notification/resolving/defaults.ts";
 import { evaluateRollout } from "../../../src/core/verdict/evaluate.ts";
 import type { Rollout } from "../../../src/core/verdict/rollout.ts";
 import type { EvaluationSettings } from "../../../src/core/verdict/scope.ts";
 import { restoreMemory, serializeMemory } from "../../../src/core/verdict/tracking/stored-memory.ts";
-import { recordBranchHead, newMemory, updateMemory } from "../../../src/core/verdict/tracking/track.ts";
+import { recordBranchHead } from "../../../src/core/verdict/tracking/commit-proof.ts";
+import { newMemory } from "../../../src/core/verdict/tracking/memory.ts";
+import { updateMemory } from "../../../src/core/verdict/tracking/track.ts";
 import { put } from "./rollout-inputs.ts";
 import { errorOf } from "./fleet-errors.ts";
 

@@ -8,14 +8,8 @@ import {
   type Stage,
   shaOf,
 } from "../../../bench/rollout-objects.ts";
-import type {
-  BundleDeploymentRecord,
-  BundleRecord,
-  FleetKind,
-  FleetRecord,
-  GitRepoRecord,
-  JobRecord,
-} from "../../../src/core/fleet/record.ts";
+import type { BundleDeploymentRecord, BundleRecord } from "../../../src/core/fleet/bundle-record.ts";
+import type { FleetKind, FleetRecord, GitRepoRecord, JobRecord } from "../../../src/core/fleet/record.ts";
 import type { Message } from "../../../src/core/message/message.ts";
 import type { EventType } from "../../../src/core/notification/rule.ts";
 import type { CoreInput } from "../../../src/core/step.ts";

@@ -1,5 +1,6 @@
 import { z } from "zod";
-import { type BundleFacts, podFailureKinds } from "../../verdict/rollout.ts";
+import type { BundleFacts } from "../../verdict/bundles/facts.ts";
+import { podFailureKinds } from "../../verdict/rollout.ts";
 import { failureSeverities } from "../../event-schema/app-data.ts";
 import { type ReportedAppRecord, type ReportedApps, type ReportedFailure, getAppRecordKey } from "../stream/reported-apps.ts";
 import { deflateJson, inflateJson } from "../../fleet/deflate-json.ts";

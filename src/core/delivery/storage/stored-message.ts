@@ -12,8 +12,6 @@ import { type LegacyPullRequestLists, migrateLegacyLists } from "../../legacy/me
 import { storedNamedPullRequest, storedReason, storePullRequest } from "./stored-pull-request.ts";
 import { storedRollout } from "./stored-rollout.ts";
 
-export { storedReason } from "./stored-pull-request.ts"; // MOVED
-
 const text = z.string();
 const number = z.number();
 const texts = z.array(text);

@@ -1,7 +1,8 @@
 import { z } from "zod";
 import type { MessageRollout } from "../../message/message.ts";
 import type { BundleChange, RolloutChanges } from "../../verdict/bundles/bundle-changes.ts";
-import type { ClusterCounts, Failure, GitRepoCounts, Reason, Remedy, RolloutKey } from "../../verdict/rollout.ts";
+import type { ClusterCounts, GitRepoCounts, Reason, RolloutKey } from "../../verdict/rollout.ts";
+import type { Failure, Remedy } from "../../verdict/failures/failure.ts";
 import type { Shape } from "./shape.ts";
 import { storedAppName, storedPlaces } from "./stored-named-apps.ts";
 

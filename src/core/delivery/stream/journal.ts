@@ -2,8 +2,6 @@ import type { ReflogEntry } from "../../git/reflog.ts";
 import type { CommitResult } from "../../message/message.ts";
 import type { LastRun } from "./last-run.ts";
 
-export { observeRollout } from "./observe-rollout.ts"; // MOVED
-
 /**
  * The commits that Fleet was seen to deploy, and the state that the receiver shows for each. reports/commits/commit-results.ts
  * derives the final states of replaced commits from the journal.

@@ -1,5 +1,5 @@
 import type { RolloutChanges } from "../../verdict/bundles/bundle-changes.ts";
-import type { BundleFacts } from "../../verdict/rollout.ts";
+import type { BundleFacts } from "../../verdict/bundles/facts.ts";
 
 /**
  * What a journal keeps about the running commit (`Journal.runs`), to compute what that commit changed and what the next commit

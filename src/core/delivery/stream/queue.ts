@@ -8,8 +8,6 @@ import type { StreamAttachment } from "./attachment.ts";
 import type { ReceivedState } from "./received.ts";
 import { type Change, changeStream } from "./change.ts";
 
-export { addToQueue, queuedBytesMax, queuedMessagesMax } from "./enqueue.ts"; // MOVED
-
 /** A stream's messages. Their numbers increase along the queue, and a message in flight stays first until its outcome arrives. */
 export interface StreamQueue {
   /** The last sequence number given to a message; 0 before the first. Numbers do not start at 1 (`takeNextSequence`). */

@@ -1,7 +1,7 @@
 import { limits } from "../../limits.ts";
 import type { PullRequestCommentConfig } from "../../notification/rule.ts";
 import { gitHubMarkdown } from "../../template/escaping.ts";
-import type { CommentData } from "../../event-schema/event-data.ts";
+import type { CommentData } from "../../event-schema/comment-data.ts";
 import { renderField } from "../../template/render-field.ts";
 import { type Comment, formatCommentBody, sortRowsByTarget } from "./comment.ts";
 import type { CommentRow } from "./comment-row.ts";

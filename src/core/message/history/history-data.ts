@@ -3,7 +3,7 @@ import type { Version } from "../../fleet/version.ts";
 import type { PullRequest } from "../../git/relation.ts";
 import { limits } from "../../limits.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
-import type { Failure } from "../../verdict/rollout.ts";
+import type { Failure } from "../../verdict/failures/failure.ts";
 import type { BundlesReport } from "./bundles-report.ts";
 import { formatErrorBlock } from "../errors/error-text.ts";
 import { formatNameList } from "../sentences/names.ts";

@@ -5,7 +5,7 @@ import { formatReadyCount, buildProgressSentence } from "./progress.ts";
 import { type Sentence, parseOptionalCause, applyAppNamesToSentence } from "./sentence.ts";
 import { isErrorOnlyInJobLog, isRetryableJobError } from "../../fleet/errors/job-error.ts";
 import { type MentionedApps, createAppNameLookup, parseBundleCause, applyAppNamesToCause } from "./cause-text.ts";
-import type { Failure } from "../../verdict/rollout.ts";
+import type { Failure } from "../../verdict/failures/failure.ts";
 import { type SourceTerms, gitTerms } from "../../fleet/helm-op.ts";
 import type { Cause } from "../../released/cause.ts";
 import { formatClusterCount } from "./app-text.ts";

@@ -14,8 +14,6 @@ import { getSourceTerms } from "../../fleet/helm-op.ts";
 import { wholeGitRepo } from "../../verdict/empty-values.ts";
 import { stripCrashVerb } from "./cause-text.ts";
 
-export { formatMessageStatement } from "./message-statement.ts"; // MOVED
-
 /** The verdict that a first line gives for its apps. */
 export interface AppVerdict extends ShownVerdict {
   /** The number of clusters that the verdict applies to. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Failure } from "../../verdict/rollout.ts";
+import type { Failure } from "../../verdict/failures/failure.ts";
 import { buildEventData } from "../event-document.ts";
 import { type SampleOverrides, createSampleMessage } from "../sample-message.ts";
 

@@ -5,7 +5,8 @@ import { toShortHash } from "../../fleet/short-hash.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
 import { isEntryAbsent, getEntryId } from "../../pull-requests/ledger.ts";
 import { compareBundleFacts, compareBundleRevisions } from "../../verdict/bundles/bundle-difference.ts";
-import type { BundleFacts, TargetBundle } from "../../verdict/rollout.ts";
+import type { BundleFacts } from "../../verdict/bundles/facts.ts";
+import type { TargetBundle } from "../../verdict/rollout.ts";
 import { parseDigest, serializeBundleRevision } from "../../verdict/bundles/bundle-revision.ts";
 import type { AppEvent } from "../../event-schema/event-types.ts";
 import {

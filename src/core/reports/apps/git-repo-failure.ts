@@ -7,7 +7,7 @@ import { shortenSha } from "../../message/sentences/names.ts";
 import type { Entry } from "../../pull-requests/entry.ts";
 import { isEntryAbsent, getEntryId, mayHaveChanged } from "../../pull-requests/ledger.ts";
 import { findUnreadableBundles } from "../../pull-requests/unwritten-bundles.ts";
-import type { Failure } from "../../verdict/rollout.ts";
+import type { Failure } from "../../verdict/failures/failure.ts";
 import { type AppChange, type AppReportContext, mayAcceptApp, buildNextRecord } from "./app-report-context.ts";
 import type { RecordInStream } from "./app-records.ts";
 import { isNoChangeToBlame, isBlamedForJob } from "../../pull-requests/job-culprits.ts";

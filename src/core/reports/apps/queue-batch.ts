@@ -1,6 +1,7 @@
 import { attachGitRepo, attachRule } from "../../delivery/stream/attachment.ts";
 import { type DeliveryEffect, createUnsentNote } from "../../delivery/stream/effect.ts";
-import { addToQueue, withdrawLastMessage } from "../../delivery/stream/queue.ts";
+import { addToQueue } from "../../delivery/stream/enqueue.ts";
+import { withdrawLastMessage } from "../../delivery/stream/queue.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
 import { endFailureThread } from "../../delivery/stream/thread.ts";
 import { type ReportedAppRecord, isAppStream, isAppUnsettled, getAppRecordKey } from "../../delivery/stream/reported-apps.ts";

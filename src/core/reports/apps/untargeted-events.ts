@@ -4,7 +4,7 @@ import { listDistinctStages, resolveStage } from "../../app/stage.ts";
 import type { DeliveryEffect } from "../../delivery/stream/effect.ts";
 import { type DeliveryState, listStreamsByName } from "../../delivery/stream/state.ts";
 import { type StreamState, buildStreamIdentity, toStreamKey } from "../../delivery/stream/stream.ts";
-import type { GitRepoView } from "../../fleet/inventory.ts";
+import type { GitRepoView } from "../../fleet/git-repo-view.ts";
 import { getClusterKey } from "../../fleet/record-key.ts";
 import { limits } from "../../limits.ts";
 import { buildAlertKey } from "../../message/app-update.ts";

@@ -5,7 +5,8 @@ import { type ClusterSubset, mergeAppSubsets, summarizeLocations, addLocations }
 import { computeAppHealth } from "../../app/health.ts";
 import type { NamedApp, NamedApps } from "../../verdict/bundles/named-apps.ts";
 import { groupEquivalentClusters } from "../../verdict/bundles/cluster-selection.ts";
-import type { BundleOnCluster, Rollout, TargetBundle } from "../../verdict/rollout.ts";
+import type { BundleOnCluster } from "../../verdict/bundle-on-cluster.ts";
+import type { Rollout, TargetBundle } from "../../verdict/rollout.ts";
 import { type SelectionsByBundle, type Stage, type StagedCluster, anyApp } from "../../verdict/stage.ts";
 import { listChangedClusters } from "../../pull-requests/changed-clusters.ts";
 import { unnamedStage } from "../../verdict/empty-values.ts";

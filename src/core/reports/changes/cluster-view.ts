@@ -4,7 +4,8 @@ import type { Ledger } from "../../pull-requests/ledger.ts";
 import type { BundleChange, RolloutChanges } from "../../verdict/bundles/bundle-changes.ts";
 import { getClusterFacts, findClusterPart } from "../../verdict/bundles/parts.ts";
 import { isInSelection, listTouchedClusters } from "../../verdict/bundles/cluster-selection.ts";
-import type { BundleFacts, Rollout, TargetBundle } from "../../verdict/rollout.ts";
+import type { BundleFacts } from "../../verdict/bundles/facts.ts";
+import type { Rollout, TargetBundle } from "../../verdict/rollout.ts";
 import { addValueTagImages } from "./versions.ts";
 import type { SelectionsByBundle, Stage, StagedCluster } from "../../verdict/stage.ts";
 

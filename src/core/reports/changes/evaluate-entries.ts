@@ -14,14 +14,11 @@ import { type Ledger, getEntryBundles, getEntryId, isEntryOpen, sharesBundle } f
 import type { StageNames } from "../../pull-requests/stage-files.ts";
 import { type MatchContext, recordTruncatedFolders, matchEntriesToBundles } from "../../pull-requests/match-bundles.ts";
 import { recordUnhealthyBundles } from "../../pull-requests/unhealthy-bundles.ts";
-import {
-  type SuccessSnapshot,
-  applySuccess,
-  createTargetSnapshot,
-  applyRevertsAndReturns,
-  recordLaterEdits,
-} from "../../pull-requests/transitions.ts";
-import type { Failure, Rollout, TargetBundle, TargetBundles } from "../../verdict/rollout.ts";
+import { type SuccessSnapshot, applySuccess, recordLaterEdits } from "../../pull-requests/apply-success.ts";
+import { createTargetSnapshot } from "../../pull-requests/transitions.ts";
+import { applyRevertsAndReturns } from "../../pull-requests/reverts.ts";
+import type { Failure } from "../../verdict/failures/failure.ts";
+import type { Rollout, TargetBundle, TargetBundles } from "../../verdict/rollout.ts";
 import { isPartlyApplied } from "../../verdict/bundles/target-bundles.ts";
 import { parseSubjectSourceName } from "../../delivery/stream/followed-subjects.ts";
 import type { Journal } from "../../delivery/stream/journal.ts";

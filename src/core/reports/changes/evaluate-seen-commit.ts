@@ -6,13 +6,9 @@ import { maySharePastSuccess } from "../../pull-requests/evidence.ts";
 import type { Ledger } from "../../pull-requests/ledger.ts";
 import { type ObservedChange, assignImpacts, assignImpactsByFiles } from "../../pull-requests/impacts.ts";
 import { markUnreportedFailure } from "../../pull-requests/unhealthy-bundles.ts";
-import {
-  applySuccess,
-  withAllClustersReady,
-  createTargetSnapshot,
-  applyRevertsAndReturns,
-  suppressEntryUpdates,
-} from "../../pull-requests/transitions.ts";
+import { applySuccess } from "../../pull-requests/apply-success.ts";
+import { withAllClustersReady, createTargetSnapshot, suppressEntryUpdates } from "../../pull-requests/transitions.ts";
+import { applyRevertsAndReturns } from "../../pull-requests/reverts.ts";
 import type { Rollout } from "../../verdict/rollout.ts";
 import type { Journal, SeenCommit } from "../../delivery/stream/journal.ts";
 import { findUnappliedCommits } from "./unapplied.ts";

@@ -10,7 +10,8 @@ import { type Version, isSameVersion, isValidTag, normalizeVersions } from "../.
 import { listImageChanges, changedImagesMax } from "../../message/changes.ts";
 import type { BundleTags } from "../../pull-requests/value-tags.ts";
 import type { BundleChange, RolloutChanges } from "../../verdict/bundles/bundle-changes.ts";
-import type { BundleFacts, Rollout, TargetBundles } from "../../verdict/rollout.ts";
+import type { BundleFacts } from "../../verdict/bundles/facts.ts";
+import type { Rollout, TargetBundles } from "../../verdict/rollout.ts";
 import { getTargetVersions, listRunningImages, confirmImageChanges } from "../../verdict/bundles/running-images.ts";
 import { toAttemptId } from "../../delivery/stream/receiver-position.ts";
 import type { MessageParams } from "../context.ts";

@@ -15,7 +15,7 @@ import {
   isReplacedByUnhealthy,
   sharesBundle,
 } from "../../pull-requests/ledger.ts";
-import type { BundleFacts } from "../../verdict/rollout.ts";
+import type { BundleFacts } from "../../verdict/bundles/facts.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
 import { type Sentence, parseOptionalCause, toWaitSentence } from "../../message/sentences/sentence.ts";
 import { stalledText } from "../../message/sentences/failure-sentence.ts";

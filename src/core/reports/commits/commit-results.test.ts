@@ -3,7 +3,8 @@ import { sampleRollout } from "../../../../test/support/samples/rollout.ts";
 import type { RelationOrUnknown } from "../../git/relation.ts";
 import { markShownStatesUnknown } from "../../delivery/stream/shown-states.ts";
 import { getReplacedCommitResult, collectResultsToReport } from "./commit-results.ts";
-import { type Journal, type SeenCommit, observeRollout } from "../../delivery/stream/journal.ts";
+import type { Journal, SeenCommit } from "../../delivery/stream/journal.ts";
+import { observeRollout } from "../../delivery/stream/observe-rollout.ts";
 
 const turn = (commit: string, outcome: SeenCommit["outcome"], shows: SeenCommit["shows"]): SeenCommit => ({
   commit,

@@ -1,7 +1,8 @@
 import { setShownStates } from "../../delivery/stream/shown-states.ts";
 import { type ReportDecision } from "./decide.ts";
 import { type DeliveryEffect, createUnsentNote } from "../../delivery/stream/effect.ts";
-import { addToQueue, setTextOutdated } from "../../delivery/stream/queue.ts";
+import { addToQueue } from "../../delivery/stream/enqueue.ts";
+import { setTextOutdated } from "../../delivery/stream/queue.ts";
 import { type DeliveryState, markUnsaved, markUnsavedWithoutUrgency } from "../../delivery/stream/state.ts";
 import { computeShownText } from "../../delivery/stream/shown-text.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";

@@ -14,7 +14,7 @@ import { addReflogOrder } from "../../git/reflog.ts";
 import { composeRolloutMessage } from "../../message/compose.ts";
 import type { Message } from "../../message/message.ts";
 import { type DeliveryEffect, createUnsentNote } from "../../delivery/stream/effect.ts";
-import { addToQueue } from "../../delivery/stream/queue.ts";
+import { addToQueue } from "../../delivery/stream/enqueue.ts";
 import { listPossiblePositions } from "../../delivery/stream/receiver-position.ts";
 import { type SeenCommit, isCommitOpen, emptyJournal } from "../../delivery/stream/journal.ts";
 import { computeShownText } from "../../delivery/stream/shown-text.ts";

@@ -30,7 +30,8 @@ import { syncLedger } from "../changes/sync-ledger.ts";
 import type { Ledger } from "../../pull-requests/ledger.ts";
 import { decideWithTimeout } from "./decide-with-timeout.ts";
 import { listEntrySettleTimesMs } from "../../pull-requests/changed-clusters.ts";
-import { type Journal, observeRollout, seenCommitsMax, unmarkedSeenCommitsMax } from "../../delivery/stream/journal.ts";
+import { type Journal, seenCommitsMax, unmarkedSeenCommitsMax } from "../../delivery/stream/journal.ts";
+import { observeRollout } from "../../delivery/stream/observe-rollout.ts";
 import { updateLastRun } from "../changes/since-last-run.ts";
 import { resetIfReportedByOthers } from "./returning-target.ts";
 

@@ -11,7 +11,7 @@ import type { Rule } from "../../notification/rule.ts";
 import { behindEvents } from "../../notification/schema/destination-events.ts";
 import { mayBeLateWebhook } from "../../verdict/desired-commit.ts";
 import type { RolloutMemory } from "../../verdict/tracking/memory.ts";
-import { recordBehind } from "../../verdict/tracking/track.ts";
+import { recordBehind } from "../../verdict/tracking/commit-proof.ts";
 import type { CoreState } from "../../state/core-state.ts";
 import { getPollingDelayMs, shouldFollowBranch, watchBranchHead } from "./branch-watch.ts";
 import { buildBehindIdentity } from "./event-identity.ts";

@@ -4,7 +4,7 @@ import { listPossiblePositions } from "../../delivery/stream/receiver-position.t
 import { composeEventMessage } from "../../message/compose-event.ts";
 import type { Message } from "../../message/message.ts";
 import { editsMessageInPlace } from "../../message/webhook/webhook-thread.ts";
-import { addToQueue } from "../../delivery/stream/queue.ts";
+import { addToQueue } from "../../delivery/stream/enqueue.ts";
 import { predictReceived } from "../../delivery/stream/received.ts";
 import { type DeliveryState, markUnsaved } from "../../delivery/stream/state.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";

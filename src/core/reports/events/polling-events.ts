@@ -9,7 +9,7 @@ import { mayAcceptEvent, setAcceptedStages } from "../../message/rule-filter.ts"
 import { composeEventMessage } from "../../message/compose-event.ts";
 import { pollingEvents } from "../../notification/schema/destination-events.ts";
 import type { Rule } from "../../notification/rule.ts";
-import type { RolloutMemory } from "../../verdict/tracking/track.ts";
+import type { RolloutMemory } from "../../verdict/tracking/memory.ts";
 import { fingerprintError } from "../../message/errors/error-fingerprint.ts";
 
 export function wantsPollingEvents(rule: Rule): boolean {

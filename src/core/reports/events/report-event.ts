@@ -5,7 +5,7 @@ import { predictReceived, assumeReceived, clearPositions } from "../../delivery/
 import { type Rule, withOrderEvery } from "../../notification/rule.ts";
 import { type DeliveryEffect, createUnsentNote } from "../../delivery/stream/effect.ts";
 import { getDeliveryGroupKey } from "../../delivery/stream/delivery.ts";
-import { addToQueue } from "../../delivery/stream/queue.ts";
+import { addToQueue } from "../../delivery/stream/enqueue.ts";
 import { endWithoutReport } from "../commits/running-unreported.ts";
 import { type DeliveryState, closeStream, openStream, markUnsaved } from "../../delivery/stream/state.ts";
 import { type StreamIdentity, type StreamState, toStreamKey } from "../../delivery/stream/stream.ts";

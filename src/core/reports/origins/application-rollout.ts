@@ -1,6 +1,7 @@
 import { computeAppHealth } from "../../app/health.ts";
 import { adoptFailure } from "../../verdict/failures/blame.ts";
-import type { Failure, Rollout, TargetBundle, TargetBundles } from "../../verdict/rollout.ts";
+import type { Failure } from "../../verdict/failures/failure.ts";
+import type { Rollout, TargetBundle, TargetBundles } from "../../verdict/rollout.ts";
 import { treatAsChange } from "./subject-action.ts";
 
 interface Application {

@@ -1,4 +1,4 @@
-import type { BundleRecord } from "../../fleet/record.ts";
+import type { BundleRecord } from "../../fleet/bundle-record.ts";
 import { sourceLabelPrefix } from "../../fleet/source-labels.ts";
 import { isFullSha } from "../../git/cherry-pick-trailers.ts";
 import { parseRepository, getRepositoryKey } from "../../git/parse-repository.ts";

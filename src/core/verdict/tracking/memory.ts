@@ -12,8 +12,6 @@ import type { AppliedCommit, ShownCommit } from "./known-commits.ts";
 import { type Absences, noAbsences } from "./absences.ts";
 import { type CommitProof, noCommitProof, resetCommitProof, updateWrittenTimes } from "./commit-proof.ts";
 
-export { confirmCommit } from "./commit-proof.ts"; // MOVED
-
 /**
  * The memory of a GitRepo's current rollout: times and observations that cannot be read again. It is independent of any
  * Notification's settings. Each field is set only by the file that declares it: this one or commit-proof.ts. Times are

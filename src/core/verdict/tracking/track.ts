@@ -21,9 +21,6 @@ import { trackObjects } from "./track-objects.ts";
 import { trackPollFailure, trackPolls } from "./track-polls.ts";
 import { checkCommitApplied, checkCommitConfirmed } from "../ready-rule/check-applied.ts";
 
-export { type RolloutMemory, newMemory } from "./memory.ts"; // MOVED
-export { recordBranchHead, recordBehind } from "./commit-proof.ts"; // MOVED
-
 /**
  * Updates the memory from the view. Call it after every change of the GitRepo's objects (one or a batch), and before
  * `evaluateRollout`. Costs O(changed objects).

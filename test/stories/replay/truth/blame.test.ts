@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { shaOf } from "../../../../bench/rollout-objects.ts";
-import type { BundleDeploymentRecord } from "../../../../src/core/fleet/record.ts";
+import type { BundleDeploymentRecord } from "../../../../src/core/fleet/bundle-record.ts";
 import { errorOf } from "../../../support/samples/fleet-errors.ts";
 import { JudgedFleet } from "../../../support/samples/judged-fleet.ts";
 

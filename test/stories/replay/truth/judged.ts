@@ -7,7 +7,8 @@ import type { RecordChange } from "../../../../src/core/fleet/record.ts";
 import { evaluateRollout } from "../../../../src/core/verdict/evaluate.ts";
 import type { ReadyRule } from "../../../../src/core/verdict/ready-rule/ready-rule.ts";
 import type { Rollout } from "../../../../src/core/verdict/rollout.ts";
-import { newMemory, updateMemory } from "../../../../src/core/verdict/tracking/track.ts";
+import { newMemory } from "../../../../src/core/verdict/tracking/memory.ts";
+import { updateMemory } from "../../../../src/core/verdict/tracking/track.ts";
 import { RecordedTruth } from "../recorded-truth.ts";
 
 const folder = resolve(import.meta.dirname, "../../../recordings");

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import type { BundleDeploymentRecord, ConditionRecord } from "../../../../src/core/fleet/record.ts";
+import type { BundleDeploymentRecord } from "../../../../src/core/fleet/bundle-record.ts";
+import type { ConditionRecord } from "../../../../src/core/fleet/condition.ts";
 import { ShopStory } from "../../../support/samples/shop-story.ts";
 import { errorOf } from "../../../support/samples/fleet-errors.ts";
 

@@ -1,5 +1,7 @@
 import { describe, expect, test } from "vitest";
-import type { BundleDeploymentRecord, BundleRecord, ConditionRecord, GitRepoRecord } from "../../../../src/core/fleet/record.ts";
+import type { BundleDeploymentRecord, BundleRecord } from "../../../../src/core/fleet/bundle-record.ts";
+import type { ConditionRecord } from "../../../../src/core/fleet/condition.ts";
+import type { GitRepoRecord } from "../../../../src/core/fleet/record.ts";
 import type { EventType } from "../../../../src/core/notification/rule.ts";
 import { ShopStory } from "../../../support/samples/shop-story.ts";
 import { errorOf } from "../../../support/samples/fleet-errors.ts";
