@@ -69,7 +69,7 @@ async function writeRecording(
     write({ ms: isSynced ? systemClock.now() - startedMs : 0, ...change });
     lines += 1;
   };
-  const reflectors = startReflectors(kinds, ({ kind, resource, secretValueUsers, after }) => {
+  const reflectors = startReflectors(kinds, ({ kind, resource, secretValueTracker, after }) => {
     const seenUids = new Set<string>();
     const { labelSelector, ...address } = getListScope(kind, { namespace: settings.shownNamespace });
     return new Reflector<unknown>({
@@ -79,7 +79,7 @@ async function writeRecording(
       path: toResourcePath(resource, address),
       ...(labelSelector !== undefined && { labelSelector }),
       after,
-      project: (object) => stripObject({ ...(object as object), kind }, secretValueUsers),
+      project: (object) => stripObject({ ...(object as object), kind }, secretValueTracker),
       onChange(change) {
         const isKnown = seenUids.has(change.uid);
         if (change.kind === "put") {
@@ -87,7 +87,7 @@ async function writeRecording(
           writeChange({ type: isKnown ? "MODIFIED" : "ADDED", kind, object: change.record });
         } else {
           seenUids.delete(change.uid);
-          secretValueUsers.delete(change.uid);
+          secretValueTracker.delete(change.uid);
           writeChange({ type: "DELETED", kind, object: { kind, metadata: { uid: change.uid } } });
         }
       },

@@ -28,7 +28,7 @@ export const statusHandler: HistoryHandler = ({ queryPullRequest, queryCommit, q
   return ({ all, named, cluster, present }: HistoryLookup) => {
     const gitRepoApps = buildCurrentApps(all, present);
     const splitsLabelled = changeRef !== null || named?.some((it) => it.parent !== undefined) === true;
-    const shown = filterByHistories(named ?? all, buildBundleApps(gitRepoApps, { dividesLabelled: splitsLabelled }));
+    const shown = filterByHistories(named ?? all, buildBundleApps(gitRepoApps, { splitsLabelled }));
     const shownGitRepoApps = filterByHistories(
       (named ?? all).map((it) => it.parent ?? it),
       gitRepoApps,

@@ -43,7 +43,7 @@ test("a history names the Lease of its writer, also after a move without other c
   const storeOf = (lease: string, shard = "") => new KubernetesHistoryStore({ client: cluster().client, shard, lease });
   const leases = async () => (await listed()).map((it) => it.lease);
   await put({});
-  await storeOf("platform/signalman").sweep({ isKept: () => true, now: startMs }, signal);
+  await storeOf("platform/signalman").sweep({ hasWriter: () => true, now: startMs }, signal);
   expect(await leases()).toEqual(["platform/signalman"]);
   await storeOf("platform/signalman-shard-eu", "eu").update(place, () => null, signal);
   expect(await leases()).toEqual(["platform/signalman-shard-eu"]);
@@ -85,7 +85,7 @@ test("an earlier version's errors are not shown, and the next sweep removes them
     "kubectl get bundledeployments -A --field-selector metadata.name=shop-web",
   );
   expect(stored()).toContain("zq7");
-  await newStore().sweep({ isKept: () => true, isGranted: () => false, now: startMs }, signal);
+  await newStore().sweep({ hasWriter: () => true, isGranted: () => false, now: startMs }, signal);
   expect(stored()).not.toContain("zq7");
   expect(await listed()).toEqual(shown);
 });
@@ -93,9 +93,9 @@ test("an earlier version's errors are not shown, and the next sweep removes them
 test("a history that is no longer updated does not report what runs, until it is updated again", async () => {
   await put({});
   await put({ gitRepo: "theirs" }, "eu");
-  await newStore().sweep({ isKept: () => false, now: startMs }, signal);
+  await newStore().sweep({ hasWriter: () => false, now: startMs }, signal);
   expect(await states()).toEqual(["shop unknown -", "theirs deployed runs"]);
-  await newStore().sweep({ isKept: () => true, now: startMs + endedHistoryRetentionMs }, signal);
+  await newStore().sweep({ hasWriter: () => true, now: startMs + endedHistoryRetentionMs }, signal);
   expect(await states()).toEqual(["shop deployed runs", "theirs deployed runs"]);
 });
 
@@ -106,7 +106,7 @@ test("a sweep records a grant that was added or removed, and changes nothing els
     [undefined, { isGranted: true }],
     [false, {}],
   ] as const) {
-    await newStore().sweep({ isKept: () => true, isGranted: () => isGranted, now: startMs }, signal);
+    await newStore().sweep({ hasWriter: () => true, isGranted: () => isGranted, now: startMs }, signal);
     expect(await listed()).toEqual([sampleHistory({ namespace, ...shown })]);
   }
 });
@@ -116,7 +116,7 @@ test("a history is deleted 30 days after its GitRepo or its destination, and no 
   await put({ gitRepo: "kept" });
   await put({ gitRepo: "unkept" });
   const namesAt = async (now: number) => {
-    await newStore().sweep({ isKept: ({ name }) => name === "kept", now }, signal);
+    await newStore().sweep({ hasWriter: ({ name }) => name === "kept", now }, signal);
     return (await listed()).map((it) => it.gitRepo);
   };
   await namesAt(startMs);
@@ -127,6 +127,6 @@ test("a history is deleted 30 days after its GitRepo or its destination, and no 
 test("the all-clusters history is kept while the histories of its stages are active", async () => {
   await put({ gitRepo: "divided" });
   for (const now of [startMs, startMs + 2 * endedHistoryRetentionMs])
-    await newStore().sweep({ isKept: () => false, isContinued: () => true, now }, signal);
+    await newStore().sweep({ hasWriter: () => false, isContinued: () => true, now }, signal);
   expect((await listed()).map((it) => [it.gitRepo, it.current.state])).toEqual([["divided", "unknown"]]);
 });

@@ -31,7 +31,7 @@ interface Address {
 
 interface SweepOptions {
   /** True if a stream writes the history at this address, or still has to write its final message. */
-  readonly isKept: (address: Address) => boolean;
+  readonly hasWriter: (address: Address) => boolean;
   /** True if the history must be kept although it has ended, because it holds the earlier rollouts of active histories. */
   readonly isContinued?: (address: Address) => boolean;
   /** `Rule.isGranted` of that stream; undefined if no rule is known. */
@@ -64,7 +64,7 @@ export class KubernetesHistoryStore implements HistoryStore {
    * - Rewrites those that name another Lease, and those of an earlier version, whose errors may quote a Secret.
    * Processes all histories, and then throws the first error.
    */
-  async sweep({ isKept, isContinued, isGranted, now }: SweepOptions, signal: AbortSignal): Promise<void> {
+  async sweep({ hasWriter, isContinued, isGranted, now }: SweepOptions, signal: AbortSignal): Promise<void> {
     const errors: unknown[] = [];
     for (const { metadata } of await this.#listMetadata(signal)) {
       const { namespace = "", name, resourceVersion, annotations } = metadata;
@@ -74,7 +74,7 @@ export class KubernetesHistoryStore implements HistoryStore {
       // `unkeptMs` is the time since which no stream has updated the history, although its GitRepo was not deleted.
       const updateUnkeptTime: Change = (stored) => {
         if (stored === null) return null;
-        const isUnkept = !isKept(address) && stored.history.deletedMs === undefined;
+        const isUnkept = !hasWriter(address) && stored.history.deletedMs === undefined;
         const unkeptMs = isUnkept ? (stored.unkeptMs ?? now) : undefined;
         return stored.unkeptMs === unkeptMs ? null : { ...stored, unkeptMs };
       };
@@ -84,7 +84,7 @@ export class KubernetesHistoryStore implements HistoryStore {
         stored && { ...stored, history: { ...stored.history, isGranted: hasGrant || undefined } };
       try {
         if (hasGrant !== undefined && hasGrant !== showsGrant) await this.#update(address, markGrant, signal);
-        const isEndOutdated = isKept(address) ? hasEnded : !hasEnded;
+        const isEndOutdated = hasWriter(address) ? hasEnded : !hasEnded;
         if (isEndOutdated) await this.#update(address, updateUnkeptTime, signal);
         else if (now - endedMs >= endedHistoryRetentionMs && isContinued?.(address) !== true)
           await this.#client.delete(toResourcePath(resources.rolloutHistories, address), {

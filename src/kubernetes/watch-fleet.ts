@@ -84,17 +84,17 @@ export function listFleetKinds(excluded: ReadonlyMap<FleetObjectKind, unknown> =
 }
 
 type NamedKind = WatchedKind & { readonly kind: FleetObjectKind };
-type StartedKind = NamedKind & { readonly secretValueUsers: SecretValueTracker; readonly after: Promise<unknown> | undefined };
+type StartedKind = NamedKind & { readonly secretValueTracker: SecretValueTracker; readonly after: Promise<unknown> | undefined };
 
 /** Starts a reflector for each kind. Clusters are listed first, because they show whose errors may quote `templateValues`. */
 export function startReflectors<Record>(
   kinds: readonly NamedKind[],
   start: (kind: StartedKind) => Reflector<Record>,
 ): readonly { readonly plural: string; readonly reflector: Reflector<Record> }[] {
-  const secretValueUsers = new SecretValueTracker();
+  const secretValueTracker = new SecretValueTracker();
   let after: Promise<unknown> | undefined;
   return kinds.map((it) => {
-    const reflector = start({ ...it, secretValueUsers, after });
+    const reflector = start({ ...it, secretValueTracker, after });
     if (it.kind === "Cluster") after = reflector.synced;
     return { plural: it.resource.plural, reflector };
   });
@@ -125,7 +125,7 @@ export function watchFleet(options: WatchFleetOptions): FleetWatch {
 }
 
 function reflectFleetKind(
-  { kind, resource, isSharded, secretValueUsers: secretValueTracker, after }: StartedKind,
+  { kind, resource, isSharded, secretValueTracker, after }: StartedKind,
   options: WatchFleetOptions,
 ): Reflector<FleetRecord> {
   const { shard, checkinIntervalMs, onFleetChange } = options;

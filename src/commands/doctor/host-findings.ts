@@ -64,8 +64,8 @@ function reportMissingCredentials(
     String,
   );
   const [owner] = [...owners].sort(([, one], [, other]) => other.length - one.length).map(([name]) => name);
-  const { secretName = "", site } = install.gitHub === forbidden ? {} : install.gitHub;
-  const env = site === undefined || site.hosts.has("github.com") ? [] : [`GHE_HOST=${new URL(site.webUrl).host}`];
+  const { secretName = "", urls } = install.gitHub === forbidden ? {} : install.gitHub;
+  const env = urls === undefined || urls.hosts.has("github.com") ? [] : [`GHE_HOST=${new URL(urls.webUrl).host}`];
   const setup = remedies.signalman(["setup", { "--organization": owner, "--namespace": install.namespace }], env);
   const message =
     "Signalman has no GitHub App or token, so it cannot write to GitHub. Create a GitHub App and install it on your repositories.";

@@ -8,7 +8,7 @@ import { formatProblem } from "../../core/notification/schema/problem.ts";
 import { describeFallback } from "../../core/notification/resolving/spec-in-effect.ts";
 import { createUnmatchedFinder } from "../../core/active-rules/preflight/unmatched.ts";
 import type { CoreState } from "../../core/state/core-state.ts";
-import { type KnownNotification, getNotificationKey } from "../../core/state/notification-set.ts";
+import { type TrackedNotification, getNotificationKey } from "../../core/state/notification-set.ts";
 import { getHelmRelease } from "../../kubernetes/install/read-install.ts";
 import { redactSecrets } from "../../secrets/redact-secrets.ts";
 import { type DoctorFinding, createNotCheckedFinding } from "./finding.ts";
@@ -54,7 +54,7 @@ export function checkNotifications({
   const explained = new Set(found.flatMap(({ code, explains = [] }) => explains.map((key) => `${code} ${key}`)));
   detectRuleConflicts(state);
   const diagnoseLocally = createLocalDiagnoser(state);
-  return [...state.notifications.known].flatMap(([key, known]): readonly DoctorFinding[] => {
+  return [...state.notifications.byKey].flatMap(([key, known]): readonly DoctorFinding[] => {
     const { identity } = known;
     if (identity.kind === "Notification" && !isShown(identity.namespace)) return [];
     const object = toObject(byKey.get(key));
@@ -86,7 +86,7 @@ function detectRuleConflicts(state: CoreState): void {
 }
 
 /** Returns a function that runs the core's checks on a Notification. It gives at most one error and one warning. */
-function createLocalDiagnoser(state: CoreState): (known: KnownNotification) => readonly Diagnosis[] {
+function createLocalDiagnoser(state: CoreState): (known: TrackedNotification) => readonly Diagnosis[] {
   const findProblems = createProblemFinder(state);
   const findUnmatched = createUnmatchedFinder(state);
   return (known) => {

@@ -38,7 +38,7 @@ export function checkPagingCoverage(
     });
     const hasPager =
       workspaceGitRepos.some((it) => listPagerRules(state, it).length > 0) ||
-      state.notifications.known.has(getNotificationKey({ kind: "Notification", namespace, name: "pagerduty" }));
+      state.notifications.byKey.has(getNotificationKey({ kind: "Notification", namespace, name: "pagerduty" }));
     if (hasPager)
       return createWarning(
         "To see what the paging destination excludes, run:",

@@ -55,8 +55,8 @@ export function surveyFleet(
     installation: install?.settings.name ?? "",
     repositoryPolicy: install === null ? allowAnyRepository : createRepositoryPolicy(install.settings.repositoryPolicy),
     ...(gitHub !== forbidden && {
-      ownHostUrls: gitHub.site,
-      isOwnHost: (host) => gitHub.hasCredentials && gitHub.site.hosts.has(host),
+      ownHostUrls: gitHub.urls,
+      isOwnHost: (host) => gitHub.hasCredentials && gitHub.urls.hosts.has(host),
     }),
   });
   const inputs: readonly CoreInput[] = [

@@ -25,7 +25,7 @@ interface CheckContext {
 export function checkUnreportedGitRepos(context: CheckContext): readonly DoctorFinding[] {
   const { survey, remedies, install } = context;
   const { state } = survey;
-  if (state.notifications.known.size === 0) return [reportNoNotifications(context)];
+  if (state.notifications.byKey.size === 0) return [reportNoNotifications(context)];
   const gitRepos = survey.gitRepos.map((it) => it.view.gitRepo);
   const shards = install && new Set(install.shards.map((it) => it.shard));
   const { noShard, noGrant, annotated, unselected } = Object.groupBy(gitRepos, (it) =>

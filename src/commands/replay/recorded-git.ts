@@ -17,7 +17,7 @@ interface RecordedRepository {
   /** The URL of a pull request's page, without its number. */
   readonly pullRequestsUrl: string;
   /** The head of a branch; null if it is unknown. */
-  readonly headOf: (branch: string) => string | null;
+  readonly getHead: (branch: string) => string | null;
 }
 
 /** One repository's history, from a recording. It only supplies the data, which the code of `run` interprets. */
@@ -44,7 +44,7 @@ export class RecordedGit implements HostGit {
 
   async branchHead(branch: string): Promise<string> {
     // The default branch has no name here. It is queried only to find the merges that introduced a commit.
-    const sha = branch === "" ? this.#commits.newest : this.#repository.headOf(branch);
+    const sha = branch === "" ? this.#commits.newest : this.#repository.getHead(branch);
     if (sha === null) throw new NotRecordedError("a recording does not contain branch heads");
     return sha;
   }

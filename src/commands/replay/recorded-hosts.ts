@@ -16,7 +16,7 @@ interface RecordedHostOptions {
   readonly settings: GitHubUrlSettings;
   readonly clock: Clock;
   /** The head of a branch; null if it is unknown, so that later polls confirm a commit. */
-  readonly headOf: (branch: RepositoryBranch) => string | null;
+  readonly getHead: (branch: RepositoryBranch) => string | null;
 }
 
 const pullRequestPaths: Readonly<Record<HostName, string>> = { github: "pull", gitea: "pulls", gitlab: "-/merge_requests" };
@@ -46,7 +46,7 @@ function markFinal<Result extends { readonly kind: string }>(result: Result): Re
   return result.kind === "noRepository" ? { ...result, isFinal: true } : result;
 }
 
-function createRecordedHosts({ commits, settings, headOf }: Omit<RecordedHostOptions, "clock">): HostResolver {
+function createRecordedHosts({ commits, settings, getHead }: Omit<RecordedHostOptions, "clock">): HostResolver {
   const assumed = new DryRunHosts();
   return (account) => {
     const host = assumed.getHost(account, { getOwnUrls: (name) => guessGitHubUrls(settings, name), onWrite: () => {} });
@@ -58,7 +58,7 @@ function createRecordedHosts({ commits, settings, headOf }: Omit<RecordedHostOpt
           commits,
           numberPrefix: hosted.git.numberPrefix,
           pullRequestsUrl: `https://${repository.host}/${repository.owner}/${repository.name}/${pullRequestPaths[getAccountHostName(account)]}/`,
-          headOf: (branch) => headOf({ repository, branch }),
+          getHead: (branch) => getHead({ repository, branch }),
         });
         return { ...hosted, git };
       },

@@ -89,11 +89,11 @@ export async function replayRecording(
   const hosts = new DryRunHosts();
   const defects: string[] = [];
   const recorded = { recording, commits: new RecordedCommits(commits) };
-  const headOf = (branch: RepositoryBranch) => (gitHubConfirms ? findPolledHead(recorded, branch, clock.now()) : null);
+  const getHead = (branch: RepositoryBranch) => (gitHubConfirms ? findPolledHead(recorded, branch, clock.now()) : null);
   const actor = new Actor({
     clock,
     store: new MemoryDeliveryStore(),
-    host: createRecordedReader({ commits: recorded.commits, settings, clock, headOf }),
+    host: createRecordedReader({ commits: recorded.commits, settings, clock, getHead }),
     io: (send) => {
       const show = (request: ShownRequest) => onRequest(toReplayedRequest(send, request, clock.now() - recording.startedMs));
       return {

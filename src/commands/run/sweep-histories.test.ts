@@ -18,7 +18,7 @@ test("sweeps each hour, and within half a minute after a history has lost its st
   const stopping = new AbortController();
   const sweeps: string[] = [];
   const store: Parameters<typeof sweepHistories>[0]["store"] = {
-    sweep: async ({ isKept, now }) => void sweeps.push(`${now / 1_000} ${isKept({ namespace: "team", name: "shop" })}`),
+    sweep: async ({ hasWriter, now }) => void sweeps.push(`${now / 1_000} ${hasWriter({ namespace: "team", name: "shop" })}`),
   };
   const ended = sweepHistories({ store, state, clock, log: { warn: () => {} } }, stopping.signal);
   const passTo = async (seconds: number) => {

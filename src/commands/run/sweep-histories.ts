@@ -34,7 +34,7 @@ export async function sweepHistories({ store, state, clock, log }: SweepOptions,
       const continued = listContinuedHistories(state);
       const isContinued = (it: Parameters<typeof getHistoryKey>[0]) => continued.has(getHistoryKey(it));
       await store.sweep(
-        { isKept: (it) => kept.has(getHistoryKey(it)), isContinued, isGranted: (it) => kept.get(getHistoryKey(it)), now },
+        { hasWriter: (it) => kept.has(getHistoryKey(it)), isContinued, isGranted: (it) => kept.get(getHistoryKey(it)), now },
         signal,
       );
     } catch (error) {

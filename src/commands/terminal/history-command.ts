@@ -131,7 +131,7 @@ export function lookUpHistories(
   { name, cluster, mayBeCluster }: { readonly name: string; readonly cluster: string; readonly mayBeCluster: boolean },
 ): Omit<HistoryLookup, "present"> {
   if (name === "") return { all, named: null, cluster };
-  const apps = buildBundleApps(buildGitRepoApps(all), { dividesLabelled: true });
+  const apps = buildBundleApps(buildGitRepoApps(all), { splitsLabelled: true });
   const gitRepoHistories = findHistoriesByName(name, all);
   const named = [
     ...gitRepoHistories,

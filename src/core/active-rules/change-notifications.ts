@@ -27,20 +27,20 @@ export type NotificationChange =
  * inherits nothing.
  */
 export function recordNotificationChange(state: CoreState, change: NotificationChange, now: number): void {
-  const { known, edited } = state.notifications;
+  const { byKey, edited } = state.notifications;
   const getCachedSpec = (identity: NotificationIdentity) => {
     // The earlier of two edits may be the last valid spec.
     if (edited.has(getNotificationKey(identity))) applyNotificationChanges(state, now);
-    return known.get(getNotificationKey(identity))?.lastValid ?? null;
+    return byKey.get(getNotificationKey(identity))?.lastValid ?? null;
   };
   const candidates = change.kind === "put" ? readSpecCandidates(change.object, getCachedSpec) : { identity: change.notification };
   if (candidates.identity.name === "") return;
   const key = getNotificationKey(candidates.identity);
   edited.set(key, candidates.identity);
-  if (!("uid" in candidates)) return void known.delete(key);
-  const before = known.get(key);
+  if (!("uid" in candidates)) return void byKey.delete(key);
+  const before = byKey.get(key);
   const { reported = "", lastSentMs = 0 } = before?.uid === candidates.uid ? before : {};
-  known.set(key, { ...candidates, notification: null, lastValid: null, problems: [], reported, lastSentMs });
+  byKey.set(key, { ...candidates, notification: null, lastValid: null, problems: [], reported, lastSentMs });
 }
 
 /**
@@ -50,14 +50,14 @@ export function recordNotificationChange(state: CoreState, change: NotificationC
  */
 export function applyNotificationChanges(state: CoreState, now: number, isComplete = state.isSynced): void {
   const { notifications, repositoryPolicy: policy, isOwnHost, ownHostUrls, boardUrl, installation, gitCaches } = state;
-  const { known, edited, workspaces, knownRules: ruleCache, resolution: previousResolution } = notifications;
+  const { byKey, edited, workspaces, ruleCache, resolution: previousResolution } = notifications;
   if (state.isSynced && edited.size > 0) backfillAlertedReceivers(state, now);
-  for (const it of selectEffectiveSpecs([...known.values()], { isComplete })) {
+  for (const it of selectEffectiveSpecs([...byKey.values()], { isComplete })) {
     // An edit that has taken effect is final, as after a restart: a later change to another Notification does not restore the
     // previous spec.
-    known.set(getNotificationKey(it.identity), isComplete && it.problems.length === 0 ? { ...it, previous: it.current } : it);
+    byKey.set(getNotificationKey(it.identity), isComplete && it.problems.length === 0 ? { ...it, previous: it.current } : it);
   }
-  const { valid, invalid } = splitByValidity([...known.values()]);
+  const { valid, invalid } = splitByValidity([...byKey.values()]);
   const access = {
     policy,
     isOwnHost,
@@ -68,7 +68,7 @@ export function applyNotificationChanges(state: CoreState, now: number, isComple
   };
   notifications.resolution = resolveRules(valid, { ...access, ruleCache }, invalid);
   const tenantsBefore = gitCaches.tenants.join();
-  updateGitAccounts(state, { valid, changed: [...edited.keys()].flatMap((it) => known.get(it)?.notification ?? []) }, now);
+  updateGitAccounts(state, { valid, changed: [...edited.keys()].flatMap((it) => byKey.get(it)?.notification ?? []) }, now);
   const before = previousResolution.levels;
   const after = notifications.resolution.levels;
   const changed = findDifferences(new Set(before.all), new Set(after.all));
@@ -92,7 +92,7 @@ export function completeNotifications(state: CoreState, now: number): void {
   applyNotificationChanges(state, now, true);
   invalidateAllRules(state);
   // This step is already slow, so the first status update is postponed.
-  if (state.notifications.known.size > limits.firstReportsMax) state.reportAtMs = now + limits.firstReportsPauseMs;
+  if (state.notifications.byKey.size > limits.firstReportsMax) state.reportAtMs = now + limits.firstReportsPauseMs;
 }
 
 /** Records a namespace that has a Cluster or a GitRepo. Status contexts that contain the namespace are then reserved for it. */
@@ -104,7 +104,7 @@ export function recordWorkspace(state: CoreState, namespace: string): void {
 }
 
 function invalidateAllRules(state: CoreState): void {
-  state.notifications.knownRules.clear();
+  state.notifications.ruleCache.clear();
   state.notifications.contextOwners.clear();
   state.delivery.undecided.clear();
   state.targetMatcher.clear();
@@ -118,7 +118,7 @@ function invalidateAllRules(state: CoreState): void {
 function invalidateSelectedRules(state: CoreState, levels: readonly Notification[]): void {
   const { notifications, inventory, delivery, toEvaluate } = state;
   const isSelected = (it: Parameters<typeof findSelectingNotifications>[1]) => findSelectingNotifications(levels, it).length > 0;
-  for (const [key, { gitRepo }] of notifications.knownRules) if (isSelected(gitRepo)) notifications.knownRules.delete(key);
+  for (const [key, { gitRepo }] of notifications.ruleCache) if (isSelected(gitRepo)) notifications.ruleCache.delete(key);
   const selected = [...inventory.gitRepos()].filter(isSelected);
   const elsewhere = state.gitReposElsewhere.all().filter(isSelected);
   for (const { uid } of selected) {
@@ -135,7 +135,7 @@ function invalidateSelectedRules(state: CoreState, levels: readonly Notification
   // A Notification with the same name as a ClusterNotification shows the ClusterNotification's problems, even for GitRepos that
   // it does not select.
   const hasClusterWideName = ({ name }: NotificationIdentity) =>
-    notifications.known.has(getNotificationKey({ kind: "ClusterNotification", namespace: "", name }));
+    notifications.byKey.has(getNotificationKey({ kind: "ClusterNotification", namespace: "", name }));
   const namespaces = new Set([...notifications.edited.values()].filter(hasClusterWideName).map((it) => it.namespace));
   for (const uid of [...notifications.conflicts.keys(), ...notifications.warnings.keys()])
     if (namespaces.has(inventory.view(uid)?.gitRepo.namespace ?? "")) toEvaluate.add(uid);
@@ -148,10 +148,10 @@ function invalidateSelectedRules(state: CoreState, levels: readonly Notification
 }
 
 /** Unparks the streams of the edited Notifications' families, and those whose last rule has an edited level. */
-function unparkEdited({ notifications: { known, edited }, delivery }: CoreState, now: number): void {
+function unparkEdited({ notifications: { byKey, edited }, delivery }: CoreState, now: number): void {
   const families = new Set(
     [...edited].map(([key, identity]) => {
-      const notification = known.get(key)?.notification;
+      const notification = byKey.get(key)?.notification;
       return getNotificationKey({ ...identity, name: notification ? getFamilyName(notification) : identity.name });
     }),
   );

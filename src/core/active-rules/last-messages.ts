@@ -77,7 +77,7 @@ function findLostTargetRule(state: CoreState, { identity, rule }: StreamState, g
     .flatMap((it) => resolveGitRepoRules(state, it))
     .find((it) => isRuleForStream(it, { ...identity, target: "" }));
   const candidate = unnamed ?? rule;
-  const spec = candidate && state.notifications.known.get(getNotificationKey(getRuleAuthor(candidate)))?.notification?.spec;
+  const spec = candidate && state.notifications.byKey.get(getNotificationKey(getRuleAuthor(candidate)))?.notification?.spec;
   return !spec || spec.suspend === true ? null : (rule ?? candidate);
 }
 

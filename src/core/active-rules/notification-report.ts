@@ -7,14 +7,14 @@ import { formatNameList } from "../message/sentences/names.ts";
 import { type Problem, getRuleAuthor } from "../notification/rule.ts";
 import type { NotificationReport } from "../state/core-effect.ts";
 import type { CoreState, PreflightFailure } from "../state/core-state.ts";
-import { type KnownNotification, getNotificationKey } from "../state/notification-set.ts";
+import { type TrackedNotification, getNotificationKey } from "../state/notification-set.ts";
 import { truncate } from "../text/truncate.ts";
 import { indexByNotification, listShowingNotifications } from "./problem-owners.ts";
 import { createStageWarningFinder } from "./stage-warnings.ts";
 import { hasOutstandingReport } from "./stuck-reports.ts";
 
 interface ReportInput {
-  readonly known: KnownNotification;
+  readonly known: TrackedNotification;
   /** The streams whose errors the status may show (`listShowingNotifications`). */
   readonly shown: readonly StreamState[];
   /** The streams that the status counts. They include the `shown` ones. */
@@ -108,7 +108,7 @@ export function createProblemFinder(state: CoreState): (input: Pick<ReportInput,
 
 /** The number of invalid Notifications, by what is in effect instead. The keys are labels of a metric, so they must not change. */
 export function countInvalidNotifications({ notifications, isSynced }: CoreState): ReadonlyMap<string, number> {
-  const known = isSynced ? [...notifications.known.values()] : [];
+  const known = isSynced ? [...notifications.byKey.values()] : [];
   const rejected = known.filter((it) => it.problems.length > 0);
   // An override may intentionally not inherit the platform's secrets.
   const problems = notifications.resolution.problems.filter((it) => it.problem.code !== "SecretNotInherited");

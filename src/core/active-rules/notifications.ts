@@ -66,7 +66,7 @@ export function reportNotifications(state: CoreState, now: number): CoreEffect[]
   const findUnmatched = preflight && createUnmatchedFinder(state);
   const buildReport = createReportBuilder(state);
   let remaining = limits.firstReportsMax;
-  for (const [key, known] of state.notifications.known) {
+  for (const [key, known] of state.notifications.byKey) {
     const predicted = preflight?.failures.get(key) ?? null;
     // The result of the check will trigger another report.
     if (predicted === "unchecked") continue;
@@ -98,7 +98,7 @@ export function recordLastSent(state: CoreState, effects: readonly CoreEffect[],
     if (effect.kind !== "note" || effect.note.kind !== "delivered") continue;
     const stream = state.delivery.streams.get(effect.note.stream);
     for (const identity of stream === undefined ? [] : listCountingNotifications(state, stream)) {
-      const known = state.notifications.known.get(getNotificationKey(identity));
+      const known = state.notifications.byKey.get(getNotificationKey(identity));
       if (known !== undefined) known.lastSentMs = now;
     }
   }
@@ -108,7 +108,7 @@ export function recordLastSent(state: CoreState, effects: readonly CoreEffect[],
 export function buildAbandonedWarnings(state: CoreState, effects: readonly CoreEffect[]): CoreEffect[] {
   return effects.flatMap((effect) => {
     const dropped = effect.kind === "note" ? describeDroppedMessages(state, effect.note) : null;
-    const known = dropped === null ? undefined : state.notifications.known.get(getNotificationKey(dropped.notification));
+    const known = dropped === null ? undefined : state.notifications.byKey.get(getNotificationKey(dropped.notification));
     if (dropped === null || known === undefined) return [];
     const { identity: notification, uid } = known;
     return [{ kind: "warn", warning: { notification, uid, code: "Abandoned", message: dropped.message } }];
@@ -120,7 +120,7 @@ export function buildOtherWriterWarnings(state: CoreState, effects: readonly Cor
   return effects.flatMap((effect) => {
     if (effect.kind !== "note" || effect.note.kind !== "delivered" || effect.note.otherWriter === undefined) return [];
     const { context, sha } = effect.note.otherWriter;
-    const known = state.notifications.known.get(getNotificationKey(getRuleAuthor(effect.note.rule)));
+    const known = state.notifications.byKey.get(getNotificationKey(getRuleAuthor(effect.note.rule)));
     const stream = state.delivery.streams.get(effect.note.stream);
     if (known === undefined || stream === undefined) return [];
     const message =

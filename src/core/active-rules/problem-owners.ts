@@ -21,12 +21,12 @@ export function routeProblems(
   gitRepo: GitRepoRecord,
   problems: readonly NotificationProblem[],
 ): readonly NotificationProblem[] {
-  const { known, warnings } = state.notifications;
+  const { byKey, warnings } = state.notifications;
   const { uid, namespace, name, commit } = gitRepo;
   if (isPlatformNamespace(namespace)) return problems;
   const isUnshown = ({ notification }: NotificationProblem) =>
     notification.kind === "ClusterNotification" &&
-    !known.has(getNotificationKey(findLowestOverride(state, notification, gitRepo)));
+    !byKey.has(getNotificationKey(findLowestOverride(state, notification, gitRepo)));
   const unshown = problems.filter(isUnshown).map(({ notification, problem }) => {
     const message = `${formatNotificationName(notification)}: ${problem.message} [${problem.code}]`;
     return { notification, gitRepo: { namespace, name }, uid, code: "NotReported", message } as const;

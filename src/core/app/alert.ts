@@ -47,7 +47,7 @@ function isSeenHealthy(open: Alert, { bundle, health, settleMs, timer }: AlertIn
 }
 
 function isSeenRunning(open: Alert, { bundle, settleMs, timer }: AlertInputs): boolean {
-  return bundle.clusters().every((it) => !hasFailedOn(it, open) || timer.hasPassed(it.runsMs + settleMs));
+  return bundle.clusters().every((it) => !hasFailedOn(it, open) || timer.hasPassed(it.runningSinceMs + settleMs));
 }
 
 export function hasFailedOn({ key }: BundleOnCluster, { clusters }: Alert): boolean {

@@ -54,7 +54,7 @@ export function createAppResolver(
   const isLabelled = readStageLabels(gitRepo)?.app !== undefined;
   const hasSeveralApps = bundleApps.hasSeveralBundles || ledger.hasHadSeveralBundles === true;
   // `bundleApps` was computed before this ledger read the commit's files, so it misses the new folders until the next evaluation.
-  const newFolders = (ledger.truncatedFolders ?? []).filter((it) => !bundleApps.cutFolders.includes(it));
+  const newFolders = (ledger.truncatedFolders ?? []).filter((it) => !bundleApps.truncatedFolders.includes(it));
   const isNotCreated = (bundle: string) => {
     const createdBundles = rollout.applied ? [] : [...(rollout.targetBundles?.byName.keys() ?? [])];
     // A Bundle that sets its own `name` may belong to any folder, so no folder is then known to lack a Bundle.
@@ -101,7 +101,7 @@ function computeNamesFromRollout(
     bundles: [...(targetBundles?.byName.values() ?? [])].map((it) => it.record),
     getClusterKeys: (bundle: string) => (targetBundles?.byName.get(bundle)?.clusters() ?? []).map((it) => it.key),
   };
-  const bundleApps = { byName: new Map<string, AppName>(), hasSeveralBundles: false, cutFolders: [] };
+  const bundleApps = { byName: new Map<string, AppName>(), hasSeveralBundles: false, truncatedFolders: [] };
   return computeAppNames([input]).get(input) ?? { app: getGitRepoApp(gitRepo), bundleApps };
 }
 
@@ -111,5 +111,5 @@ function deriveNameFromFolder(
   { truncatedFolders }: Pick<Ledger, "truncatedFolders">,
 ): AppName {
   const shortName = createNameShortener(gitRepo, truncatedFolders)(bundle);
-  return { name: parseAppFolder({ name: bundle, shortName }, gitRepo.paths).name || shortName };
+  return { name: parseAppFolder({ name: bundle, shortName }, gitRepo.folders).name || shortName };
 }

@@ -32,7 +32,9 @@ export function computeExtent({ bundle, due, timer }: Omit<OpenFailure, "timing"
   const clusters = bundle.clusters();
   const counted = verdict.clusters.failed - (due.harm === "edited" ? 0 : clusters.filter(isOnlyEdited).length);
   const offline = clusters.filter((it) => isOfflineAfterFailure(it, due)).length;
-  const looping = clusters.filter((it) => it.status === "failed" || it.loopEndMs > timer.now).filter((it) => !isOnlyEdited(it));
+  const looping = clusters
+    .filter((it) => it.status === "failed" || it.crashLoopEndMs > timer.now)
+    .filter((it) => !isOnlyEdited(it));
   return {
     clusterCount: Math.max(counted + offline, looping.length, countFailedClusters(bundle, due)) || bundle.clusterCount,
     hasOutage: clusters.some(showsOutage),
@@ -74,7 +76,7 @@ export function shrinkExtent(
 ): FailureExtent {
   const clusters = bundle.clusters();
   const isHealthy = (it: BundleOnCluster) =>
-    timer.hasPassed(Math.max((due.harm === "edited" ? it.okMs : it.runsMs) + timing.settleMs, it.loopEndMs));
+    timer.hasPassed(Math.max((due.harm === "edited" ? it.okMs : it.runningSinceMs) + timing.settleMs, it.crashLoopEndMs));
   // A crashing Pod is available between its crashes.
   const hasServed = ({ outage }: BundleOnCluster) => !outage.isOn && timer.hasPassed(outage.sinceMs + limits.steadyMaxMs);
   return {

@@ -181,7 +181,8 @@ function updateSeries(series: FailingApp, { ownInstance, instances, timer }: Ser
   const hashes = series.clusters && new Set(series.clusters);
   const others = instances.filter((it) => it !== ownInstance);
   const unhealthy = others.flatMap(({ bundle, timing: { settleMs } }) => {
-    const isUnhealthy = (it: BundleOnCluster) => !timer.hasPassed((series.harm === "edited" ? it.okMs : it.runsMs) + settleMs);
+    const isUnhealthy = (it: BundleOnCluster) =>
+      !timer.hasPassed((series.harm === "edited" ? it.okMs : it.runningSinceMs) + settleMs);
     return bundle
       .clusters()
       .filter(isUnhealthy)

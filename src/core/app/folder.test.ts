@@ -13,7 +13,7 @@ test.each([
     "monitoring-exporters-weather-station",
   ],
 ])("the folder %j is the Bundle %s", (folder, name, shortName) => {
-  expect([computeBundleName("house", folder), createNameShortener({ name: "house", paths: ["apps"] })(name)]).toEqual([
+  expect([computeBundleName("house", folder), createNameShortener({ name: "house", folders: ["apps"] })(name)]).toEqual([
     name,
     shortName,
   ]);

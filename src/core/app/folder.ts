@@ -16,7 +16,7 @@ const innerFolders = /^(?:app|base|charts?|configs?|crds?|deploy|deployment|helm
  * Bundle `shop-apps-cart` gives `cart`.
  */
 export function createNameShortener(
-  { name: gitRepo, paths = [] }: { readonly name: string; readonly paths?: GitRepoRecord["paths"] | undefined },
+  { name: gitRepo, folders: paths = [] }: { readonly name: string; readonly folders?: GitRepoRecord["folders"] | undefined },
   folders: readonly string[] = [],
 ): (bundle: string) => string {
   const [first = [], ...others] = paths.map((it) => it.split("/"));

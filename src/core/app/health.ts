@@ -57,8 +57,8 @@ export function computeAppHealth(bundle: TargetBundle, rollout: Rollout): AppHea
   };
 }
 
-export function isOnlyEdited({ symptom, runsMs }: BundleOnCluster): boolean {
-  return symptom === "Modified" && runsMs !== Infinity;
+export function isOnlyEdited({ symptom, runningSinceMs }: BundleOnCluster): boolean {
+  return symptom === "Modified" && runningSinceMs !== Infinity;
 }
 
 /** True if some of the app's Pods are unavailable on a cluster, while at least half still serve there. That is not a failure. */
@@ -117,5 +117,5 @@ export function listBundleVerdicts(rollout: Rollout): readonly { readonly bundle
  */
 export function getCrashLoopEndMs(bundle: TargetBundle): number {
   const mayCrash = bundle.clusters().filter((it) => it.status !== "paused");
-  return mayCrash.reduce((ms, it) => Math.max(ms, it.runsMs + limits.steadyMaxMs), 0);
+  return mayCrash.reduce((ms, it) => Math.max(ms, it.runningSinceMs + limits.steadyMaxMs), 0);
 }

@@ -14,7 +14,7 @@ function toName(text: string, index: number): NamingInput {
     const [folder = "", releaseName] = it.split("=");
     return { name: computeBundleName(name, folder), releaseName } as BundleRecord;
   });
-  const gitRepo = sampleGitRepo({ namespace, name, branch, paths: paths.split(","), creationMs: index });
+  const gitRepo = sampleGitRepo({ namespace, name, branch, folders: paths.split(","), creationMs: index });
   return { gitRepo, bundles, getClusterKeys: () => [name] };
 }
 

@@ -50,7 +50,7 @@ export function computeAppNames(all: readonly NamingInput[]): ReadonlyMap<Naming
     verified.gitRepos.flat().map(({ source: { input, isDivided: hasSeveralBundles = false }, app }) => {
       const byName = new Map(input.bundles.map((it) => [it.name, { name: app.name }]));
       for (const it of byGitRepo.get(input) ?? []) byName.set(it.source.bundle.name, it.app);
-      return [input, { app, bundleApps: { byName, hasSeveralBundles, cutFolders: input.cutFolders ?? [] } }];
+      return [input, { app, bundleApps: { byName, hasSeveralBundles, truncatedFolders: input.cutFolders ?? [] } }];
     }),
   );
 }
@@ -79,9 +79,9 @@ export function hasSeveralApps({ isDivided, bundles }: Pick<NamingInput, "isDivi
 
 function toAppSource(input: NamingInput): Source {
   const { gitRepo, isGranted, production } = input;
-  const { namespace, name, repo, branch, revision, paths } = gitRepo;
+  const { namespace, name, repo, branch, revision, folders } = gitRepo;
   const isDivided = hasSeveralApps(input);
-  const location = { namespace, gitRepo: name, repo, branch, paths, isPinned: revision !== "" || undefined } as const;
+  const location = { namespace, gitRepo: name, repo, branch, paths: folders, isPinned: revision !== "" || undefined } as const;
   return { ...location, isGranted, labels: readStageLabels(gitRepo), isDivided, production, input };
 }
 

@@ -19,8 +19,8 @@ export function describeNotOnGitHub(repository: Repository, hosts: HostUrls["hos
 }
 
 /** For a repository that is not on the server of a Gitea or GitLab account. */
-export function describeNotOnServer({ host }: Repository, { name, site }: { name: HostName; site: HostUrls }): string {
-  return `The repository is on ${host}, but ${name}.apiUrl points to ${site.webUrl}. If these are the same server, set ${name}.sshHost: ${host}. Otherwise, exclude the GitRepo with spec.gitRepos`;
+export function describeNotOnServer({ host }: Repository, { name, urls }: { name: HostName; urls: HostUrls }): string {
+  return `The repository is on ${host}, but ${name}.apiUrl points to ${urls.webUrl}. If these are the same server, set ${name}.sshHost: ${host}. Otherwise, exclude the GitRepo with spec.gitRepos`;
 }
 
 /**

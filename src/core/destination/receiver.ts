@@ -1,5 +1,5 @@
 import { type DestinationConfig, isWebhook } from "./kinds.ts";
-import { findTemplatesUsing } from "./templates-reading.ts";
+import { findTemplatesUsing } from "./template-usage.ts";
 
 /** Caches, because these values are needed for each queued message and for each offline cluster. */
 const addresses = new WeakMap<DestinationConfig, string>();

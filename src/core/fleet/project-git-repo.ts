@@ -45,7 +45,7 @@ export function projectGitRepo(object: RawObject, resource = "gitrepo"): GitRepo
     repo: toSafeUrl(spec["repo"]),
     branch: toName(spec["branch"]),
     revision: toName(spec["revision"]),
-    ...(folders.length > 0 && { paths: folders }),
+    ...(folders.length > 0 && { folders }),
     ...(secretNames.length > 0 && { secretNames }),
     paused: isTrue(spec["paused"]),
     pollingDisabled: isTrue(spec["disablePolling"]),

@@ -27,7 +27,7 @@ export interface GitRepoRecord {
   readonly branch: string;
   readonly revision: string;
   /** The folders that the GitRepo reads (`readGitRepoFolders`), not `spec.paths` itself. Absent for the whole repository. */
-  readonly paths?: readonly string[];
+  readonly folders?: readonly string[];
   /** The Secrets that the spec names, with which Fleet reads git, charts or a registry. Absent if there is none. */
   readonly secretNames?: readonly string[];
   readonly paused: boolean;
@@ -75,7 +75,7 @@ export interface BundleApps {
   /** True if the GitRepo has several bundles, or had several earlier. */
   readonly hasSeveralBundles: boolean;
   /** The `Ledger.truncatedFolders` that the names were made with. */
-  readonly cutFolders: readonly string[];
+  readonly truncatedFolders: readonly string[];
 }
 
 /** The fields by which the streams and the siblings of a GitRepo are found, also after its deletion. */

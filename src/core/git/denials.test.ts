@@ -7,7 +7,7 @@ const rangeTo = (head: string) => ({ repository, base: "a", head, branch: "main"
 const missing = { kind: "noRepository", reason: "404" } as const;
 
 function answerDue(git: GitCache, answer: GitQueryResult, now: number): number {
-  return git.takeDue(now).map((query) => git.answer({ query, answer, requestedMs: now }, now)).length;
+  return git.takeDue(now).map((query) => git.handleResult({ query, answer, requestedMs: now }, now)).length;
 }
 
 test("a denial is final only after an hour and about twenty queries, and causes no second wait", () => {

@@ -10,7 +10,7 @@ const pair = { repository, base: "a", head: "b" };
 function answered(answer: GitQueryResult, now = 0): GitCache {
   const history = new GitCache();
   history.relation(pair, now);
-  for (const query of history.takeDue(now)) history.answer({ query, answer, requestedMs: now }, now);
+  for (const query of history.takeDue(now)) history.handleResult({ query, answer, requestedMs: now }, now);
   return history;
 }
 
@@ -33,7 +33,7 @@ describe("GitCache", () => {
     const history = new GitCache();
     history.landings({ ...pair, branch: "staging" }, 0);
     const answer = { kind: "pullRequests", landings: [], root: "a", commits: [] } as const;
-    for (const query of history.takeDue(0)) history.answer({ query, answer, requestedMs: 0 }, 0);
+    for (const query of history.takeDue(0)) history.handleResult({ query, answer, requestedMs: 0 }, 0);
     expect(["staging", "", "production"].map((branch) => history.landings({ ...pair, branch }, 0))).toMatchObject([
       { root: "a" },
       { root: "a" },
@@ -53,10 +53,10 @@ describe("GitCache", () => {
     let now = 0;
     for (; now < limits.commitUnknownForNowMs; now = history.nextDueMs()) {
       for (const query of history.takeDue(now))
-        history.answer({ query, answer: { kind: "commitNotKnown" }, requestedMs: now }, now);
+        history.handleResult({ query, answer: { kind: "commitNotKnown" }, requestedMs: now }, now);
     }
     for (const query of history.takeDue(now))
-      history.answer({ query, answer: { kind: "commitNotKnown" }, requestedMs: now }, now);
+      history.handleResult({ query, answer: { kind: "commitNotKnown" }, requestedMs: now }, now);
     expect(history.relation(pair, now)).toBe("unknownEver");
     expect(history.nextDueMs()).toBe(now + limits.queryAgainMs);
   });
@@ -80,7 +80,7 @@ describe("GitCache", () => {
       for (let now = history.nextDueMs(); now <= endMs; now = history.nextDueMs()) {
         for (const query of history.takeDue(now)) {
           asked += 1;
-          const isToLook = history.answer({ query, answer, requestedMs: now }, now + 100);
+          const isToLook = history.handleResult({ query, answer, requestedMs: now }, now + 100);
           if (isWanted && isToLook) history.relation(pair, now + 100);
         }
       }
@@ -103,7 +103,9 @@ describe("GitCache", () => {
     for (let now = 0; now < 3 * limits.queryAgainMs; now = history.nextDueMs()) {
       for (const query of history.takeDue(now)) {
         answers += 1;
-        if (!history.answer({ query, answer: { kind: "unavailable", retryAtMs: 0, reason: "down" }, requestedMs: now }, now))
+        if (
+          !history.handleResult({ query, answer: { kind: "unavailable", retryAtMs: 0, reason: "down" }, requestedMs: now }, now)
+        )
           continue;
         looks += 1;
         history.relation(pair, now);
@@ -116,7 +118,7 @@ describe("GitCache", () => {
     const history = new GitCache();
     history.relation(pair, 0);
     const answer: GitQueryResult = { kind: "unavailable", retryAtMs: 0, reason: "down" };
-    for (const query of history.takeDue(0)) expect(history.answer({ query, answer, requestedMs: 0 }, 100)).toBe(false);
+    for (const query of history.takeDue(0)) expect(history.handleResult({ query, answer, requestedMs: 0 }, 100)).toBe(false);
     expect(history.takeDue(3 * limits.queryAgainMs)).toHaveLength(1);
   });
 
@@ -136,7 +138,7 @@ describe("GitCache", () => {
     ask("other", "b");
     expect(history.takeDue(0)).toHaveLength(1);
     const answer = { kind: "unavailable", retryAtMs: 9_000, reason: "" } as const;
-    if (first !== undefined) history.answer({ query: first, answer, requestedMs: 0 }, 0);
+    if (first !== undefined) history.handleResult({ query: first, answer, requestedMs: 0 }, 0);
     expect(history.nextDueMs()).toBe(0);
     expect(history.takeDue(0)).toMatchObject([{ head: String(limits.ownerQueriesMax) }]);
   });
@@ -146,7 +148,7 @@ describe("GitCache", () => {
     const branch = { repository, branch: "main" };
     expect(history.branchHead(branch, { now: 1_000, notBeforeMs: 500 })).toBeNull();
     for (const query of history.takeDue(1_000))
-      history.answer({ query, answer: { kind: "head", sha: "a" }, requestedMs: 1_000 }, 1_200);
+      history.handleResult({ query, answer: { kind: "head", sha: "a" }, requestedMs: 1_000 }, 1_200);
     expect(history.branchHead(branch, { now: 1_300, notBeforeMs: 500 })).toEqual({ sha: "a", requestedMs: 1_000 });
     expect(history.branchHead(branch, { now: 1_300, notBeforeMs: 1_100 })).toBeNull();
     expect(history.nextDueMs()).toBe(1_000 + branchHeadIntervalMs);
@@ -157,7 +159,7 @@ describe("GitCache", () => {
     const range = { repository, base: "a", head: "b", branch: "main" };
     expect(history.landings(range, 0)).toBe("unknownYet");
     const [query] = history.takeDue(0);
-    if (query !== undefined) history.answer({ query, answer: { kind: "noRepository", reason: "" }, requestedMs: 0 }, 0);
+    if (query !== undefined) history.handleResult({ query, answer: { kind: "noRepository", reason: "" }, requestedMs: 0 }, 0);
     expect(history.landings(range, 0)).toBe("unknownEver");
     expect(history.landings({ ...range, repository: null }, 0)).toBe("unknownEver");
   });

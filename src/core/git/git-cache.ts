@@ -31,7 +31,7 @@ const transientFailuresMax = 3;
 
 /**
  * The cached git history of all repositories, and the pending queries about it.
- * A cache miss returns "unknownYet" (or null) and queues a query. `takeDue` returns the queries to send, and `answer` receives
+ * A cache miss returns "unknownYet" (or null) and queues a query. `takeDue` returns the queries to send, and `handleResult` receives
  * their results. Each distinct pair of commits has one query, however many streams wait for it.
  */
 export class GitCache {
@@ -179,7 +179,7 @@ export class GitCache {
     this.#pending.retryFailed(now);
   }
 
-  /** Returns the due queries, oldest first, up to each owner's limit. Each is in flight until `answer`. */
+  /** Returns the due queries, oldest first, up to each owner's limit. Each is in flight until `handleResult`. */
   takeDue(now: number): GitQuery[] {
     return this.#pending.takeDue(
       now,
@@ -193,7 +193,7 @@ export class GitCache {
   }
 
   /** Handles the result of a query. Returns true if the waiting readers must read again. */
-  answer(response: GitQueryResponse, now: number): boolean {
+  handleResult(response: GitQueryResponse, now: number): boolean {
     const { query, answer: result } = response;
     const pending = this.#pending.settle(query);
     this.#results.evictOld(now);

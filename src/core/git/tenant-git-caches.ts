@@ -53,7 +53,7 @@ export class TenantGitCaches {
   /** Passes a result to the cache that issued the query, if it still exists. Returns true if its readers must read again. */
   handleResult(response: GitQueryResponse, now: number): boolean {
     const { tenant } = response.query;
-    return (tenant === undefined ? this.#shared : this.#byTenant.get(tenant))?.answer(response, now) ?? false;
+    return (tenant === undefined ? this.#shared : this.#byTenant.get(tenant))?.handleResult(response, now) ?? false;
   }
 
   /** Makes the failed queries of all caches due now. */

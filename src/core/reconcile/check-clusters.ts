@@ -29,8 +29,8 @@ export function recordClusterChange(state: CoreState, { before, change, isRoutin
   const current = state.inventory.cluster(before.namespace, before.name) ?? before;
   const after =
     change.kind === "put" && change.record.kind === "Cluster" ? mergeEarlierCheckins(change.record, current) : undefined;
-  if (after === undefined || after.lastSeenMs < current.lastSeenMs) clusterWatch.heardMs.delete(before.uid);
-  else if (after.lastSeenMs > current.lastSeenMs) clusterWatch.heardMs.set(before.uid, now);
+  if (after === undefined || after.lastSeenMs < current.lastSeenMs) clusterWatch.checkinSeenMs.delete(before.uid);
+  else if (after.lastSeenMs > current.lastSeenMs) clusterWatch.checkinSeenMs.set(before.uid, now);
   if (state.isSynced && isRegistered(before) && !(after && isRegistered(after)))
     clusterWatch.departures.push({ cluster: before, apps: createClusterAppFinder(state, now)(before) });
 }
@@ -53,7 +53,7 @@ export function checkClusters(state: CoreState, now: number): DeliveryEffect[] {
   const all = [...workspaces.values()].flat();
   clusterWatch.checkedMs = now;
   clusterWatch.dueMs = timers.timer.nextMs;
-  clusterWatch.late = new Set(all.flatMap((it) => (it.state === "heard" ? [] : it.cluster.uid)));
+  clusterWatch.late = new Set(all.flatMap((it) => (it.state === "online" ? [] : it.cluster.uid)));
   if (timers.watched.nextMs === Infinity) watched.wakes.delete(clustersWakeKey);
   else watched.wakes.set(clustersWakeKey, timers.watched.nextMs);
   if (state.failingApps !== undefined) {
@@ -65,11 +65,11 @@ export function checkClusters(state: CoreState, now: number): DeliveryEffect[] {
 
 function buildClusterSeries(state: CoreState, statuses: readonly ClusterLiveness[], now: number): readonly ClusterSeries[] {
   const allowed = findAllowedOffline(state, { statuses }, now);
-  const offline = statuses.filter((it) => it.state === "silent" && !allowed.has(it));
+  const offline = statuses.filter((it) => it.state === "offline" && !allowed.has(it));
   const outages = new Map<ClusterLiveness, number>();
   let outageMs = -Infinity;
-  for (const it of offline.toSorted((one, other) => one.heardMs - other.heardMs)) {
-    if (it.heardMs > outageMs + getOutageWindowMs(it.cluster)) outageMs = it.heardMs;
+  for (const it of offline.toSorted((one, other) => one.lastCheckinMs - other.lastCheckinMs)) {
+    if (it.lastCheckinMs > outageMs + getOutageWindowMs(it.cluster)) outageMs = it.lastCheckinMs;
     outages.set(it, outageMs);
   }
   return statuses

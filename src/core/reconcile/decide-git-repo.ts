@@ -89,8 +89,8 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
       grouped.push({ rule, rollout });
       continue;
     }
-    const { repo, branch, namespace, paths } = gitRepo;
-    const graph = createCommitGraph(state, { repo, branch, namespace, paths, rule }, now);
+    const { repo, branch, namespace, folders } = gitRepo;
+    const graph = createCommitGraph(state, { repo, branch, namespace, folders, rule }, now);
     const gate = findHistoryGateTime(state, { rule, rules, rollout });
     const context = { rule, rollout, memory: memoryToStore, graph, evaluation, view, gate, eachCluster };
     const appsRollout = whole === evaluation ? rollout : whole.rollout;

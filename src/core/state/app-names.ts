@@ -47,7 +47,8 @@ export function invalidateAppNames(state: CoreState, before: GitRepoRecord | nul
 function hasSameNameInputs(one: GitRepoRecord, other: GitRepoRecord): boolean {
   const areBothPinned = one.revision !== "" && other.revision !== "";
   return (
-    hasSameRuleInputs(areBothPinned ? { ...one, revision: other.revision } : one, other) && isSameValue(one.paths, other.paths)
+    hasSameRuleInputs(areBothPinned ? { ...one, revision: other.revision } : one, other) &&
+    isSameValue(one.folders, other.folders)
   );
 }
 

@@ -13,7 +13,7 @@ export interface ClusterWatch {
   /** How far the core's time is ahead of the system clock, by which check-ins are dated. */
   aheadMs: number;
   /** When this process saw the last check-in, by the Cluster's uid. An agent dates its check-in by its own clock, which may be wrong. */
-  readonly heardMs: Map<string, number>;
+  readonly checkinSeenMs: Map<string, number>;
   /** The uids of the clusters that had missed a check-in at the last check. A check-in of any other cluster changes nothing. */
   late: ReadonlySet<string>;
   /** The clusters whose deletion has begun since the last check. */
@@ -45,7 +45,7 @@ export interface ClusterSeries {
 
 export function newClusterWatch(): ClusterWatch {
   const times = { dueMs: Infinity, checkedMs: -Infinity, syncedMs: 0, aheadMs: 0 };
-  return { ...times, heardMs: new Map(), late: new Set(), departures: [], gauge: { series: [], isComplete: false } };
+  return { ...times, checkinSeenMs: new Map(), late: new Set(), departures: [], gauge: { series: [], isComplete: false } };
 }
 
 /** The minimum pause between two checks of all clusters. */

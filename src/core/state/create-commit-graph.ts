@@ -9,13 +9,13 @@ import { createOutageFinder } from "./outage-finder.ts";
 import { getNamespaceOwnerKey } from "../fleet/platform-namespace.ts";
 
 interface Reader extends Pick<GitRepoRecord, "branch">, GitAccessor {
-  readonly paths?: readonly string[] | undefined;
+  readonly folders?: readonly string[] | undefined;
 }
 
 /** The history of one repository, as a stream reads it. `branch` is where pull requests were merged; "" for any branch. */
 export function createCommitGraph(
   state: CoreState,
-  { repo, branch, namespace, paths, rule = null }: Reader,
+  { repo, branch, namespace, folders, rule = null }: Reader,
   now: number,
 ): CommitGraph {
   const git = getGitCache(state, { namespace, repo, rule });
@@ -31,7 +31,7 @@ export function createCommitGraph(
     areLandingsDenied: () => git.areLandingsDenied(repository),
     pullRequest: (number) => git.pullRequest({ repository, number }, now),
     lateLanding: (head, { isRecent }) => git.lateLanding({ ...wanted, head }, { isRecent, now }),
-    layout: paths && { paths, otherPaths: () => listOtherPaths(state, { repo, namespace }) },
+    layout: folders && { paths: folders, otherPaths: () => listOtherPaths(state, { repo, namespace }) },
     outages: createOutageFinder(state, { namespace, repo }, now),
     commitText: (commit) => git.commitText({ repository, commit }),
     landingAt: (commit) => git.findLandingAt({ repository, commit }),
@@ -51,5 +51,5 @@ function listOtherPaths(
   const all = [gitRepos, gitReposElsewhere].flatMap((it) => it.findByRepository(parseRepositoryKey(repo)));
   return all
     .filter((it) => getNamespaceOwnerKey(it.namespace) === getNamespaceOwnerKey(namespace))
-    .flatMap((it) => it.paths ?? []);
+    .flatMap((it) => it.folders ?? []);
 }

@@ -5,7 +5,7 @@ import type { NotificationIdentity } from "../notification/rule.ts";
 import type { SpecCandidates, EffectiveSpec } from "../notification/resolving/spec-in-effect.ts";
 import type { NotificationWarning } from "./core-effect.ts";
 
-export interface KnownNotification extends SpecCandidates, EffectiveSpec {
+export interface TrackedNotification extends SpecCandidates, EffectiveSpec {
   /** When this process last delivered one of its messages; 0 if never. A stream may be deleted before the next report. */
   lastSentMs: number;
   /** The last report, as JSON; "" before the first. */
@@ -15,11 +15,11 @@ export interface KnownNotification extends SpecCandidates, EffectiveSpec {
 /** All Notifications and their rules, which are resolved again when a Notification changes. */
 export interface NotificationSet {
   /** By `getNotificationKey`. */
-  readonly known: Map<string, KnownNotification>;
+  readonly byKey: Map<string, TrackedNotification>;
   /** The Notifications that have changed since `resolution` was computed, by `getNotificationKey`. */
   readonly edited: Map<string, NotificationIdentity>;
   resolution: RuleResolution;
-  readonly knownRules: RuleCache;
+  readonly ruleCache: RuleCache;
   /** The namespaces in which this process has ever seen a Cluster or a GitRepo. Their status contexts stay reserved. */
   readonly workspaces: Set<string>;
   /** The last labels of the GitRepos that this process saw deleted, by `namespace/name`. They select the last messages' rules. */
@@ -37,10 +37,10 @@ export interface NotificationSet {
 
 export function newNotificationSet(): NotificationSet {
   return {
-    known: new Map(),
+    byKey: new Map(),
     edited: new Map(),
     resolution: resolveRules([]),
-    knownRules: new Map(),
+    ruleCache: new Map(),
     workspaces: new Set(),
     lastLabels: new Map(),
     contextOwners: new Map(),

@@ -14,12 +14,12 @@ export interface BundleOnCluster {
   /** Since when the bundle is healthy on the cluster, whichever commit its label names; Infinity if it is not. */
   readonly okMs: number;
   /** Since when all resources exist and are ready, even if some differ from git; Infinity if not, or if the agent is offline. */
-  readonly runsMs: number;
+  readonly runningSinceMs: number;
   /** What the agent reports as wrong, also within the grace period. Absent for a wait, and while the agent is offline. */
   readonly symptom?: "error" | "NotReady" | "Modified" | undefined;
   readonly outage: TimedFlag;
   /** See `getRelapseEndMs` in tracking/health.ts. */
-  readonly loopEndMs: number;
+  readonly crashLoopEndMs: number;
   /** Set while the bundle has too few Pods, and at least half still serve. `message` is Fleet's. */
   readonly reduced?: { readonly sinceMs: number; readonly message: string } | undefined;
 }

@@ -46,7 +46,7 @@ export function evaluateRollout(
     { view, memory, targets: [unnamedTarget], matchTarget: () => unnamedTargetMatch },
     now,
   ).values();
-  if (evaluation === undefined) throw new Error("one target was given and none was judged");
+  if (evaluation === undefined) throw new Error("one target was given and none was evaluated");
   return evaluation;
 }
 

@@ -49,7 +49,7 @@ export function createRestHost(adapter: RestAdapter, { urls, cache, connect, clo
     title,
     expectsAccess: true,
     async open(repository, signal) {
-      if (!urls.hosts.has(repository.host)) throw new NotInstalledError(describeNotOnServer(repository, { name, site: urls }));
+      if (!urls.hosts.has(repository.host)) throw new NotInstalledError(describeNotOnServer(repository, { name, urls }));
       const { token, fetch } = await connect(signal);
       const api = new RestApi({
         token,

@@ -37,7 +37,7 @@ export interface Install {
   readonly shards: readonly InstalledShard[];
   readonly settings: Pick<Settings, "name" | "requireSecretLabel" | "appMetrics" | "repositoryPolicy" | "agentCheckinIntervalMs">;
   /** Signalman's own account on GitHub. `secretName` is "" if the Pods expect no Secret. */
-  readonly gitHub: OrForbidden<{ readonly site: HostUrls; readonly hasCredentials: boolean; readonly secretName: string }>;
+  readonly gitHub: OrForbidden<{ readonly urls: HostUrls; readonly hasCredentials: boolean; readonly secretName: string }>;
   readonly permissions: AccountPermissions;
 }
 
@@ -79,7 +79,7 @@ function buildInstall(reader: UserReader, watchers: readonly Awaited<ReturnType<
     shards: watchers.map((it) => toInstalledShard(it.object, it.settings.shardId)),
     settings: { name, requireSecretLabel, appMetrics, repositoryPolicy, agentCheckinIntervalMs },
     gitHub: isComplete
-      ? { site: getOwnGitHubUrls(settings), hasCredentials: appId !== 0 || gitHubToken !== "", secretName }
+      ? { urls: getOwnGitHubUrls(settings), hasCredentials: appId !== 0 || gitHubToken !== "", secretName }
       : forbidden,
     permissions: new AccountPermissions(reader, { namespace, name: serviceAccount }),
   };

@@ -83,7 +83,7 @@ test("a recorded commit has its own diff, or else the files of its pull request"
     { sha: "4", parents: ["3"], diff: "" },
   ];
   const commits = new RecordedCommits(lines.map((it) => recordedCommitSchema.parse(it)));
-  const git = new RecordedGit({ commits, numberPrefix: "#", pullRequestsUrl: "", headOf: () => null });
+  const git = new RecordedGit({ commits, numberPrefix: "#", pullRequestsUrl: "", getHead: () => null });
   const diffs = await Promise.all(lines.map((it) => git.diff(it.sha)));
   expect(diffs).toEqual([null, itsDiff, [{ path: "b", oldPath: "b", patch: null }], []]);
   await expect(git.diff("5")).rejects.toThrow(NotRecordedError);

@@ -40,7 +40,7 @@ describe("which commit is newer, on random histories with merges, criss-cross, o
         const listed = new Set(git.range(pair));
         const commits = history.filter(({ sha }) => listed.has(sha));
         for (const query of known.takeDue(0))
-          known.answer({ query, answer: { kind: "relation", relation: git.relation(pair), commits }, requestedMs: 0 }, 0);
+          known.handleResult({ query, answer: { kind: "relation", relation: git.relation(pair), commits }, requestedMs: 0 }, 0);
         expect(known.relation({ repository, ...pair }, 0)).toBe(git.relation(pair));
       }
       for (const pair of pairsOf(history, wanted))

@@ -9,7 +9,7 @@ const spec = { destinations: [{ name: "status", github: { commitStatus: {} } }] 
 
 /** What the Notification's status, the metric and `explain` show. */
 function shown({ state, world }: Monorepo, name: string) {
-  const [known] = state.notifications.known.values();
+  const [known] = state.notifications.byKey.values();
   const { failing, streams } = JSON.parse(known!.reported) as NotificationReport;
   const saved = new Map(world.ledger.of("save").map((it) => [it.name, it.streams]));
   const stored = [...saved.values()].flat().flatMap((it) => restoreStream(it) ?? []);

@@ -61,7 +61,7 @@ async function ask(commits: readonly RecordedCommit[], question: { base: string;
     commits: new RecordedCommits(commits),
     settings,
     clock: new VirtualClock(0),
-    headOf: () => null,
+    getHead: () => null,
   });
   const repository = { host: "github.com", owner: "acme", name: "shop" };
   const answer = await reader.pullRequests({ repository, branch: "main", ...question }, new AbortController().signal);

@@ -206,7 +206,7 @@ class Player {
 
   /** `condition`: prints the last reported reason why the Notification is not delivering. */
   #condition(): void {
-    const [known] = this.#world.shards[0]!.process!.state.notifications.known.values();
+    const [known] = this.#world.shards[0]!.process!.state.notifications.byKey.values();
     const { failing } = JSON.parse(known!.reported) as NotificationReport;
     this.#printed.push(
       `${receivedMark}${failing === null ? "Delivering" : `${failing.code}: ${this.#commits.named(failing.message)}`}`,

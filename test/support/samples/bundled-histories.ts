@@ -27,7 +27,7 @@ export function bundledHistory(
     const rollouts = [{ ...plain, ...known, pullRequests: [pullRequest] }];
     const running = { ...sampleHistory({ rollouts }).running!, ...known, commit: whole.current.commit };
     const name = computeBundleName(gitRepo, folder);
-    const shortName = createNameShortener({ name: gitRepo, paths: whole.paths ?? [] })(name);
+    const shortName = createNameShortener({ name: gitRepo, folders: whole.paths ?? [] })(name);
     return {
       bundle: { name, shortName, ...names },
       knownSinceMs: 0,

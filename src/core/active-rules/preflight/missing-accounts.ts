@@ -47,7 +47,7 @@ function checkAccount(
   if (repository !== null && !urls.hosts.has(repository.host)) {
     const name = getAccountHostName(account);
     const reason =
-      name === "github" ? describeNotOnGitHub(repository, urls.hosts) : describeNotOnServer(repository, { name, site: urls });
+      name === "github" ? describeNotOnGitHub(repository, urls.hosts) : describeNotOnServer(repository, { name, urls });
     return { kind: "otherHost", reason };
   }
   const hasAccount = account !== null || [...ownHostUrls.hosts].some(isOwnHost);

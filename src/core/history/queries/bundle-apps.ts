@@ -32,15 +32,15 @@ export function listBundleHistories(parent: RolloutHistory): readonly RolloutHis
 /**
  * The apps that users see: one for each bundle, with its stages in all GitRepos. `gitRepoApps` is the result of
  * `buildGitRepoApps`. A GitRepo of one bundle keeps its app from there, unless another GitRepo has that bundle among several. A
- * GitRepo with the label `signalman.dev/app` keeps its app too, unless `dividesLabelled`.
+ * GitRepo with the label `signalman.dev/app` keeps its app too, unless `splitsLabelled`.
  */
 export function buildBundleApps(
   gitRepoApps: readonly HistoryApp[],
-  { dividesLabelled } = { dividesLabelled: false },
+  { splitsLabelled } = { splitsLabelled: false },
 ): readonly HistoryApp[] {
   const stages = gitRepoApps
     .flatMap((gitRepoApp) => gitRepoApp.stages.map((stage) => ({ gitRepoApp, stage })))
-    .filter(({ stage: { history } }) => dividesLabelled || history.labels?.app === undefined);
+    .filter(({ stage: { history } }) => splitsLabelled || history.labels?.app === undefined);
   if (!stages.some((it) => isSplitByBundle(it.stage))) return gitRepoApps;
   const guessed = groupBundlesByApp(excludeMovedBundles(buildBundleMembers(stages)));
   const parentStages = new Map(stages.map(({ stage }) => [stage.history, stage]));

@@ -52,7 +52,7 @@ export interface HistoryData extends HistoryLandings {
   readonly causes?: string | undefined;
   /** Set while Fleet cannot apply commits: the apps that it cannot read, as far as they are known. Never stored. */
   readonly blockedBy?: readonly string[] | undefined;
-  /** See `GitRepoRecord.paths`. */
+  /** See `GitRepoRecord.folders`. */
   readonly paths?: readonly string[] | undefined;
 }
 

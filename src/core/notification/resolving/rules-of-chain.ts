@@ -1,7 +1,7 @@
 import { type Chain, getFamilyName, hasOwnName, isClusterWide, listSpecs } from "./chains.ts";
 import { getFinalNames } from "./final-destinations.ts";
 import { validateMergedDestination } from "../schema/validate-merged.ts";
-import { buildRule, type RuleSettings } from "./make-rule.ts";
+import { buildRule, type RuleSettings } from "./build-rule.ts";
 import { type RepositoryPolicy, getNamespaceTrust } from "./repository-policy.ts";
 import { setRuleOwner } from "./owner.ts";
 import type { Rule, Target, TargetSet } from "../rule.ts";

@@ -1,5 +1,5 @@
 import { type Inheritance, applyOverride } from "./inheritance.ts";
-import { mergeTiming } from "./make-rule.ts";
+import { mergeTiming } from "./build-rule.ts";
 import { mergeDestination } from "./merge-destination.ts";
 import type { Trust } from "./repository-policy.ts";
 import type { Target, TargetSet } from "../rule.ts";

@@ -4,7 +4,7 @@ import { buildAlertKey } from "../../message/app-update.ts";
 import type { Rule } from "../../notification/rule.ts";
 import type { AppChange } from "./app-report-context.ts";
 import { type AppRecords, listUnsettledRecords } from "./app-records.ts";
-import { receivesWholeEvent, findTemplatesUsing } from "../../destination/templates-reading.ts";
+import { receivesWholeEvent, findTemplatesUsing } from "../../destination/template-usage.ts";
 
 // An alert has the key of its apps' stream. A pager does not page for a key that is already open, so an outage that follows a
 // manual edit gets a second key. The app has not recovered, so the edit's alert stays open too, and both are resolved together.

@@ -89,7 +89,7 @@ function getBranchPosition({ stream, rollout, targetBundles, appRecords }: AppRe
     shownCommit: isShown ? key.commit : (stream.forecast?.shownCommit ?? ""),
     isFollowing: !gitRepo.paused && gitRepo.gitPolling?.status !== "False" && (polls || !isShown),
     isApplying: !isShown || gitRepo.gitJobStatus === "InProgress",
-    paths: gitRepo.paths,
+    paths: gitRepo.folders,
   };
 }
 

@@ -6,7 +6,7 @@ import { renderField } from "../../template/render-field.ts";
 import { TemplateError } from "../../template/template-problem.ts";
 import { type AppMessageSources, buildAppMessage } from "./app-message.ts";
 import type { AppChange } from "./app-report-context.ts";
-import { receivesWholeEvent, findTemplatesUsing } from "../../destination/templates-reading.ts";
+import { receivesWholeEvent, findTemplatesUsing } from "../../destination/template-usage.ts";
 import { isWebhook } from "../../destination/kinds.ts";
 
 /**

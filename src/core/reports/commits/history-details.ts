@@ -55,7 +55,7 @@ export function addHistoryDetails(params: MessageParams, base: Message, graph: C
     clusters: listClusters(params),
     causes: getCausesFingerprint(rollout),
     blockedBy: rollout.failure !== null && isGitRepoFailure(rollout.failure) ? listUnreadableApps(params) : undefined,
-    paths: rollout.gitRepo.paths?.slice(0, pathsMax).map((it) => truncate(it, pathMax)),
+    paths: rollout.gitRepo.folders?.slice(0, pathsMax).map((it) => truncate(it, pathMax)),
   };
   return { ...message, forHistory };
 }

@@ -74,7 +74,7 @@ export function reportClusters(state: CoreState, { workspaces, departures }: Clu
   let grouped: ReturnType<ClusterReportContext["watchStreams"]> | undefined;
   const watchStreams = () => (grouped ??= groupWatchStreams(streams));
   for (const [namespace, statuses] of workspaces) {
-    const affected = statuses.filter((it) => it.state !== "heard" || withStream.has(it.cluster.name));
+    const affected = statuses.filter((it) => it.state !== "online" || withStream.has(it.cluster.name));
     for (const receivers of listActiveReceivers(state, namespace))
       effects.push(...reportToDestination(state, { open, watchStreams, getApps, statuses, affected, receivers }, now));
   }
@@ -190,7 +190,7 @@ function isUndelivered(
 
 /** Only a joined message benefits from reporting a cluster early. */
 function isOfflineForRule(rule: Rule, { state, isEarly }: ClusterLiveness): boolean {
-  return state === "silent" && (isEarly !== true || getEventJoinMode(rule) !== undefined);
+  return state === "offline" && (isEarly !== true || getEventJoinMode(rule) !== undefined);
 }
 
 /** The apps that the receiver reports; null if it reports none of them, and does not get every cluster. */

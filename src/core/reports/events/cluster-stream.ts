@@ -43,13 +43,13 @@ export function shouldReportOffline(stream: StreamState | undefined, rule: Rule)
 }
 
 /** A cluster that was reported early has the state "late", although it has not checked in since. */
-export function isBackOnline({ state, heardMs }: ClusterLiveness, stream: StreamState | undefined): boolean {
-  return state === "heard" || (state === "late" && heardMs > (stream?.sharedAlert?.openedMs ?? -Infinity));
+export function isBackOnline({ state, lastCheckinMs }: ClusterLiveness, stream: StreamState | undefined): boolean {
+  return state === "online" || (state === "late" && lastCheckinMs > (stream?.sharedAlert?.openedMs ?? -Infinity));
 }
 
 export function reportClusterOffline(state: CoreState, offline: OfflineCluster, now: number): DeliveryEffect[] {
   const { identity, status, apps, isFirstCheck } = offline;
-  const { cluster, heardMs } = status;
+  const { cluster, lastCheckinMs } = status;
   const existing = state.delivery.streams.get(toStreamKey(identity));
   const message = composeClusterMessage(state, { rule: offline.rule, cluster, event: "ClusterOffline", apps }, now);
   const rule = keepPagerOrder(applyAppFilters(offline.rule, message, apps));
@@ -60,7 +60,7 @@ export function reportClusterOffline(state: CoreState, offline: OfflineCluster, 
     return [];
   }
   if (existing !== undefined && needsToPage(existing, rule)) clearPositions(existing);
-  const joinCriteria = { facts: [], sinceMs: heardMs, windowMs: getOutageWindowMs(cluster) };
+  const joinCriteria = { facts: [], sinceMs: lastCheckinMs, windowMs: getOutageWindowMs(cluster) };
   return reportEvent(state.delivery, { identity, rule, message, isNormal: false, joinCriteria }, now).effects;
 }
 

@@ -84,7 +84,7 @@ function findRemovalRule(state: CoreState, stream: StreamState): Rule | null {
       : findDeletedGitRepoRule(state, { ...stream, identity: { ...identity, target: "" }, rule: null });
   // A history gets the removal in the stream of each target (`reportFailureGone`).
   if (rule === null || isHistoryRule(rule) || !mayAcceptEvent(rule, { type: "GitRepoRemoved" })) return null;
-  const isPermanentlySuspended = rule.suspended && !state.notifications.known.has(getNotificationKey(getRuleAuthor(rule)));
+  const isPermanentlySuspended = rule.suspended && !state.notifications.byKey.has(getNotificationKey(getRuleAuthor(rule)));
   return isPermanentlySuspended ? null : rule;
 }
 

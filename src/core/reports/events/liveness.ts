@@ -12,7 +12,7 @@ import { getAllowedOffline } from "../../verdict/clusters/exclude-offline.ts";
 export interface ClusterLiveness {
   readonly cluster: ClusterRecord;
   /** The time of its last check-in, by the core's clock. */
-  readonly heardMs: number;
+  readonly lastCheckinMs: number;
   /**
    * - heard: it is checking in.
    * - late: it has missed a check-in, which proves nothing yet.
@@ -20,8 +20,8 @@ export interface ClusterLiveness {
    * - unproven: its deadline has passed, but its agent may have been unable to check in, or Signalman unable to observe it.
    * - silent: it is offline.
    */
-  readonly state: "joining" | "heard" | "late" | "redeployed" | "unproven" | "silent";
-  /** Set with "silent" if it has missed only two check-ins, but stopped together with a cluster that has missed three. */
+  readonly state: "joining" | "online" | "late" | "redeployed" | "unproven" | "offline";
+  /** Set with "offline" if it has missed only two check-ins, but stopped together with a cluster that has missed three. */
   readonly isEarly?: true;
 }
 
@@ -50,9 +50,9 @@ export function evaluateWorkspaceLiveness(
   if (statuses.every((it) => it.state !== "late")) return statuses;
   // Each agent checks in at its own offset within the interval. Without this, clusters that fail together would be detected one
   // by one.
-  const lastMs = statuses.reduce((ms, it) => (it.state === "silent" ? Math.max(ms, it.heardMs) : ms), -Infinity);
-  const isSameOutage = (it: ClusterLiveness) => it.state === "late" && it.heardMs <= lastMs + it.cluster.checkinIntervalMs;
-  return statuses.map((it) => (isSameOutage(it) ? { ...it, state: "silent", isEarly: true } : it));
+  const lastMs = statuses.reduce((ms, it) => (it.state === "offline" ? Math.max(ms, it.lastCheckinMs) : ms), -Infinity);
+  const isSameOutage = (it: ClusterLiveness) => it.state === "late" && it.lastCheckinMs <= lastMs + it.cluster.checkinIntervalMs;
+  return statuses.map((it) => (isSameOutage(it) ? { ...it, state: "offline", isEarly: true } : it));
 }
 
 function evaluateLiveness(
@@ -61,17 +61,17 @@ function evaluateLiveness(
   { timer, watched }: LivenessTimers,
 ): ClusterLiveness {
   const { lastSeenMs, checkinIntervalMs, uid } = cluster;
-  const heardMs = clusterWatch.heardMs.get(uid) ?? lastSeenMs + clusterWatch.aheadMs;
-  if (lastSeenMs === 0) return { cluster, heardMs, state: "joining" };
-  const offlineMs = heardMs + getMissedCheckinsMs(cluster);
-  const isLate = timer.now >= heardMs + Math.max(2 * checkinIntervalMs, getCheckinGapMaxMs(cluster));
+  const lastCheckinMs = clusterWatch.checkinSeenMs.get(uid) ?? lastSeenMs + clusterWatch.aheadMs;
+  if (lastSeenMs === 0) return { cluster, lastCheckinMs, state: "joining" };
+  const offlineMs = lastCheckinMs + getMissedCheckinsMs(cluster);
+  const isLate = timer.now >= lastCheckinMs + Math.max(2 * checkinIntervalMs, getCheckinGapMaxMs(cluster));
   if (!timer.hasPassed(offlineMs)) {
-    if (cluster.isLastSeenEstimated === true) return { cluster, heardMs, state: "redeployed" };
-    return { cluster, heardMs, state: isLate ? "late" : "heard" };
+    if (cluster.isLastSeenEstimated === true) return { cluster, lastCheckinMs, state: "redeployed" };
+    return { cluster, lastCheckinMs, state: isLate ? "late" : "online" };
   }
   // This process may have started because the management cluster is back.
   const dueMs = Math.max(offlineMs, clusterWatch.syncedMs + Math.max(getCheckinGapMaxMs(cluster), reconnectMs));
-  return { cluster, heardMs, state: timer.hasPassed(dueMs) && watched.hasPassed(dueMs) ? "silent" : "unproven" };
+  return { cluster, lastCheckinMs, state: timer.hasPassed(dueMs) && watched.hasPassed(dueMs) ? "offline" : "unproven" };
 }
 
 /**
@@ -91,15 +91,17 @@ export function findAllowedOffline(
   const allowed = [...Map.groupBy(withAllowance, (it) => it.allowance?.key).values()].flatMap((group) => {
     const { maxOffline = 0 } = group[0]?.allowance ?? {};
     const missing = group.map((it) => it.status).filter(hasMissedCheckins);
-    const offline = missing.filter((it) => it.state === "silent").sort((one, other) => one.heardMs - other.heardMs);
+    const offline = missing.filter((it) => it.state === "offline").sort((one, other) => one.lastCheckinMs - other.lastCheckinMs);
     const count = Math.min(getAllowedOffline(maxOffline, group.length), group.length - 1);
     const firstBeyond = offline[count];
     if (count === 0) return [];
-    return missing.filter((it) => firstBeyond === undefined || it.heardMs < firstBeyond.heardMs - getOutageWindowMs(it.cluster));
+    return missing.filter(
+      (it) => firstBeyond === undefined || it.lastCheckinMs < firstBeyond.lastCheckinMs - getOutageWindowMs(it.cluster),
+    );
   });
   return new Set(allowed);
 }
 
 function hasMissedCheckins({ state }: ClusterLiveness): boolean {
-  return state === "silent" || state === "unproven";
+  return state === "offline" || state === "unproven";
 }

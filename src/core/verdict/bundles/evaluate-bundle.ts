@@ -1,7 +1,7 @@
 import { getClusterKey } from "../../fleet/record-key.ts";
 import type { BundleRecord } from "../../fleet/bundle-record.ts";
 import type { WakeTimer } from "../wake-timer.ts";
-import { computeBundleFacts } from "./bundle-facts.ts";
+import { computeBundleFacts } from "./compute-facts.ts";
 import { findBundleFailure } from "./bundle-failure.ts";
 import { findBundleProblem } from "./bundle-problem.ts";
 import type { ScopeFindings } from "../reasons/find-reasons.ts";
@@ -169,7 +169,8 @@ function toBundleOnCluster(
   const errorSymptom = showsError ? "error" : undefined;
   const symptom = code === "NotReady" || code === "Modified" ? code : errorSymptom;
   const isUnhealthy = status === "failed" || (status === "updating" && verdict.isTolerated !== true);
-  const runsMs = status === "offline" ? Infinity : Math.min(okMs, getStableSinceMs(health, timing, getRunningSinceMs(health)));
+  const runningSinceMs =
+    status === "offline" ? Infinity : Math.min(okMs, getStableSinceMs(health, timing, getRunningSinceMs(health)));
   return {
     name,
     key: getClusterKey(deployment),
@@ -179,10 +180,10 @@ function toBundleOnCluster(
     stagedDeploymentId,
     resourceCount,
     okMs,
-    runsMs,
+    runningSinceMs,
     symptom: isUnhealthy ? symptom : undefined,
     outage: health.outage,
-    loopEndMs: getRelapseEndMs(health),
+    crashLoopEndMs: getRelapseEndMs(health),
     reduced: health.isReduced && status === "updating" ? { sinceMs: health.codeMs, message: health.message } : undefined,
   };
 }
