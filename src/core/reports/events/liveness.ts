@@ -14,11 +14,11 @@ export interface ClusterLiveness {
   /** The time of its last check-in, by the core's clock. */
   readonly lastCheckinMs: number;
   /**
-   * - heard: it is checking in.
+   * - online: it is checking in.
    * - late: it has missed a check-in, which proves nothing yet.
    * - redeployed: only the time of its agent's redeploy is known. It may have been offline before that, so it is not back.
    * - unproven: its deadline has passed, but its agent may have been unable to check in, or Signalman unable to observe it.
-   * - silent: it is offline.
+   * - offline: it has missed enough check-ins.
    */
   readonly state: "joining" | "online" | "late" | "redeployed" | "unproven" | "offline";
   /** Set with "offline" if it has missed only two check-ins, but stopped together with a cluster that has missed three. */
