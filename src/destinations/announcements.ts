@@ -32,8 +32,9 @@ export async function postAnnouncement(update: CommentUpdate, before: ReportedFa
 }
 
 /**
- * Keeps the last announcement accurate, because it is the last comment that people see. It is first edited just before the
- * comment edit that resolves the failure, so that a retry still finds that edit pending. A settled conversation is left alone.
+ * Keeps the last announcement accurate, because it is the last comment that people see. Call this before the comment is edited.
+ * The announcement is first updated when that edit will resolve the failure. In the other order, a retry would find the comment
+ * up to date, and skip the announcement. After its first update, the announcement follows every change.
  */
 export async function refreshAnnouncement(
   update: CommentUpdate,

@@ -119,7 +119,7 @@ async function writeMarkOnOtherCommit(context: MarkContext, write: StatusWrite):
   return await writeMark(context, write);
 }
 
-/** Delays the retry until `ms`, so that another commit's outcome does not cause an unknown commit to be retried too early. */
+/** Delays the retry until `ms`. A retry repeats all unfinished writes, including one on a commit that the host has not found. */
 function delayRetry(outcome: SendOutcome, ms: number): SendOutcome {
   if (outcome.kind === "retry") return { ...outcome, notBeforeMs: Math.max(outcome.notBeforeMs, ms) };
   if (outcome.kind === "unknown" && outcome.settledMs !== undefined)
@@ -159,6 +159,7 @@ async function writeMark(context: MarkContext, write: StatusWrite): Promise<Writ
     if (shown !== null && mark.matches?.(shown, write) === false) shown = null;
     let isWrite = false;
     try {
+      // `cached` is null only if this process has no record of the slot. After an unknown result it is `unknownContent`.
       const isFirstWrite = cached === null && isCertainlyUnmarked(attempt, write);
       if (shown === null && !isFirstWrite) {
         shown = await mark.read(hosted, write);
@@ -196,8 +197,8 @@ function isStillShown(
   if (outcome.kind === "unknown") return false;
   if (!isWrite) return true;
   // If the host rejects an update in place, the object may be deleted or belong to another account.
-  const isGone = outcome.kind === "park" && shown.id !== 0;
-  return mark.isSingleRequest && !isGone;
+  const isUpdateRejected = outcome.kind === "park" && shown.id !== noMark.id;
+  return mark.isSingleRequest && !isUpdateRejected;
 }
 
 /** GitHub limits writes per hour, so a commit's own outcome goes before the results of older commits. */
@@ -215,7 +216,10 @@ function parseShown(text: string | null): ShownMark | null {
   return text === null ? null : (JSON.parse(text) as ShownMark);
 }
 
-/** True if no earlier message can have marked this commit. */
+/**
+ * True if no earlier message can have marked this commit: it is ahead of the last reported commit, no earlier try may have
+ * arrived, and the stream has never gone back or lost the order of its commits (epoch 0).
+ */
 function isCertainlyUnmarked({ message, verify }: Attempt, { sha }: StatusWrite): boolean {
   return sha === message.commit && !verify && message.relation === "ahead" && message.epoch === 0;
 }

@@ -30,6 +30,7 @@ export const commitStatusDestination: Destination<CommitStatusConfig> = {
         ? buildRolloutLink(attempt)
         : renderUrl(config, { source: config.targetUrl, context: templateData }),
     );
+    // A result that is not a string is the outcome that parks the message.
     if (typeof targetUrl !== "string") return targetUrl;
     const writes: StatusWrite[] = [];
     for (const write of listStatusWrites(message, config)) {

@@ -2,8 +2,8 @@ import { evictOldest } from "../core/git/evict-oldest.ts";
 import type { HostStatuses } from "../ports/git-host.ts";
 
 /**
- * The interval between two reads of one kind in one repository. A second writer is a configuration error, so detection is not
- * urgent.
+ * The interval between two reads of one kind (before an outcome, or before the next commit) in one repository. A second writer
+ * is a configuration error, so detection is not urgent.
  */
 export const readBackIntervalMs = 3_600_000;
 /**
@@ -43,6 +43,7 @@ export class OtherWriterDetector {
     const { repository, context, sha, isOwnCommit } = upcoming;
     const key = `${repository} ${context}`.toLowerCase();
     const overwritten = isOwnCommit ? await this.#readBack(key, upcoming, statuses) : "";
+    // The recorded id is outdated as soon as this write may have arrived, even if the write then throws.
     if (isOwnCommit || this.#lastWritten.get(key)?.sha === sha) this.#lastWritten.delete(key);
     const id = await write();
     if (isOwnCommit && id > 0) this.#lastWritten.set(key, { sha, id });
@@ -57,6 +58,7 @@ export class OtherWriterDetector {
 
   async #readBack(key: string, upcoming: UpcomingWrite, statuses: Pick<HostStatuses, "newestId">): Promise<string> {
     const last = this.#lastWritten.get(key);
+    // A further pending status on the same commit is not one of the two points at which the status is read back.
     if (last === undefined || (last.sha === upcoming.sha && !upcoming.isOutcome)) return "";
     const readKey = `${last.sha === upcoming.sha ? "outcome" : "next commit"} ${upcoming.repository}`;
     const { sha = "", ms = 0, count = 0 } = this.#reads.get(readKey) ?? {};

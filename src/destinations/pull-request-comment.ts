@@ -26,8 +26,8 @@ import { commentOutcomeEvents, reconcileComment } from "./reconcile-comment.ts";
 export const commentDestination: Destination<PullRequestCommentConfig> = {
   async apply(attempt, io, signal): Promise<SendOutcome> {
     const { repository, message } = attempt;
-    // An outcome is processed even without pull requests. The list is also empty if we have no access to the host, and that must
-    // show as an error.
+    // A success, failure or rollback opens the repository even without pull requests. The list is also empty if we have no access
+    // to the host, and that must show as an error.
     const pullRequests = listAffectedPullRequests(message);
     if (pullRequests.length === 0 && !commentOutcomeEvents.has(message.event)) return { kind: "delivered" };
     if (repository === null) return createNotOnHostOutcome(message.gitRepo.repo);
@@ -61,6 +61,7 @@ export const commentDestination: Destination<PullRequestCommentConfig> = {
   },
 };
 
+/** `isClosed` in the result means that the conversation is locked or gone. It does not mean a closed pull request. */
 async function writeComment(context: CommentContext, io: DestinationIo): Promise<SendOutcome & { readonly isClosed?: boolean }> {
   const { repository, pullRequest, attempt } = context;
   const { rule, instance } = attempt;
@@ -72,6 +73,7 @@ async function writeComment(context: CommentContext, io: DestinationIo): Promise
   const slot = `comment ${getRepositoryKey(repository)} ${pullRequest.number} ${marker} ${getWriterKey(rule)}`;
   return await withSettledSlot(io, slot, async (memory) => {
     const rows = io.getRows(pullRequest);
+    // `reconcileComment` updates `progress` before each write, so that the catch block can tell what the failed request was.
     const progress = { isWrite: false, lastKnown: memory.get() };
     try {
       const targets = rule.targets.targets.map((it) => it.name);
@@ -84,12 +86,11 @@ async function writeComment(context: CommentContext, io: DestinationIo): Promise
       const failure = io.host.classifyError(error, io.now());
       const outcome = toHostOutcome(failure, progress);
       if (outcome.kind !== "unknown") memory.set(progress.lastKnown);
-      return { ...outcome, isClosed: isConversationClosed(failure) };
+      return { ...outcome, isClosed: isConversationLockedOrGone(failure) };
     }
   });
 }
 
-/** True if the conversation is locked, or the pull request is gone. */
-function isConversationClosed(failure: HostFailure): boolean {
+function isConversationLockedOrGone(failure: HostFailure): boolean {
   return failure.kind === "refused" && (failure.only === "lockedConversation" || [404, 410].includes(failure.status));
 }

@@ -32,6 +32,7 @@ export async function reconcileComment(update: CommentUpdate, io: DestinationIo)
   if (cachedComment !== null && canUseCache(cachedComment) && (await editComment(update, cachedComment, io))) return;
   // This process has not written the comment yet, the comment was deleted, or an announcement may need a write.
   const { found, reported: reportedBefore, announcement } = await readConversation(update);
+  // A new comment notifies people by itself, so only a failure that an edit adds is announced.
   const shouldAnnounce = found !== null && hasUnreportedFailure(rows, reportedBefore);
   const reported = shouldAnnounce ? await postAnnouncement(update, reportedBefore) : reportedBefore;
   if (!shouldAnnounce && announcement !== undefined)
@@ -44,12 +45,13 @@ export async function reconcileComment(update: CommentUpdate, io: DestinationIo)
   cacheComment(memory, { id: await context.comments.create(buildCommentWrite(update, content.body)), ...content });
 }
 
-/** Any other message only edits an existing comment. A pull request's own bundles can have an outcome before their GitRepo. */
+/** True if the message may create a comment. Any other message only edits an existing comment. */
 function shouldCreateComment({ attempt: { message, rule }, pullRequest: { impact, state } }: CommentContext): boolean {
   if (impact === "none" && rule.unchanged === "skip") return false;
   return (
     commentOutcomeEvents.has(message.event) ||
     message.event === "GitRepoWaiting" ||
+    // A pull request's own bundles can have an outcome before their GitRepo has one.
     (state !== undefined && isEntryReportable({ state }))
   );
 }

@@ -27,6 +27,7 @@ export const noReportedFailures: ReportedFailures = { announcements: 0, failures
 /** The maximum length of each list. Both fit into the space between `limits.commentBodyMax` and the hosts' limits. */
 const keysMax = 50;
 
+/** True if a row shows a new failure. While a reported failure is still open, further failures count as part of it. */
 export function hasUnreportedFailure(rows: readonly CommentRow[], reported: ReportedFailures): boolean {
   return (
     listOpenRowKeys(rows, reported).length === 0 &&

@@ -50,6 +50,7 @@ export function evaluateDeliveredWhen(
   const result = getCompiledExpression(config, deliveredWhen).evaluate({ answer });
   if (result.kind === "yes") return { kind: "delivered" };
   const reason = sanitizeReason(findReason(answer), secrets);
+  // A transient error is retried as if the response had the equivalent HTTP status.
   const mapped = toWebhookOutcome({ ...response, status: transientErrors.get(reason) ?? response.status }, { receiver, now });
   if (mapped.kind === "retry") return { ...mapped, reason: `${statusText} with the temporary error ${reason}` };
   const fallbackReason =

@@ -92,6 +92,7 @@ async function sendStatuses(context: WebhookSendContext): Promise<SendOutcome> {
       continue;
     }
     if (outcome.kind !== "park") return delayForLateArrival(result, context.io.now());
+    // The last status is the current commit's, so its rejection parks the message.
     if (index === statuses.length - 1 || !rejectionCodes.has(outcome.code)) return outcome;
     remark = `the status of commit ${shortenSha(message.commit)} was not updated: ${outcome.reason}`;
   }

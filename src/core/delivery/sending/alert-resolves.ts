@@ -35,11 +35,13 @@ export function decideAlertAction(state: DeliveryState, pending: HeadMessage, no
   const isOnlyLastSent =
     getJoinMode(pending) !== "message" || (message.sharedUpdate !== undefined && message.cluster === undefined);
   if (cause === undefined || !isOnlyLastSent || isCleanupStream(stream.identity)) return "send";
+  // This stream has joined the alert again since it queued the resolve, so the alert stays open.
   if (hasOpenAlert(stream, cause)) return isStored(stream) ? "leave" : "wait";
   if (now < message.createdMs + takeOverMs && mayBeTakenOver(state, pending)) return "wait";
   if (findAlertSuccessor(state, pending, isStored) !== undefined) return "leave";
-  // A muted stream may be about to resume.
-  return findHolder(state, pending, (it) => maySend(it) || state.toEvaluate.has(it.gitRepoUid)) === undefined ? "send" : "wait";
+  // No holder qualifies as a successor yet. A muted holder counts here if its GitRepo awaits evaluation, which may resume it.
+  const maySendSoon = (it: StreamState) => maySend(it) || state.toEvaluate.has(it.gitRepoUid);
+  return findHolder(state, pending, maySendSoon) === undefined ? "send" : "wait";
 }
 
 /**
@@ -66,6 +68,7 @@ export function handOverReceivers(state: DeliveryState, { stream, message }: Pen
   if (!isResolveMessage(message) || hasOpenAlert(stream, getMessageCause(message))) return;
   const successor = findAlertSuccessor(state, { stream, message }, isStored);
   if (successor !== undefined) transferReceivers(state, { receivers: stream.alerted ?? [], successor }, now);
+  // If the next message is a resolve too, it still needs the receivers.
   if (!isResolveMessage(stream.queue[1])) clearAlertedReceivers(stream);
 }
 
@@ -87,10 +90,10 @@ export function listStreamsAtPager(
   { stream, rule }: Pick<HeadMessage, "stream" | "rule">,
 ): readonly StreamState[] {
   if (!isPager(rule.config)) return [];
-  const ownKey = toStreamKey({ ...stream.identity, subject: "" });
-  const isOfRule = ({ key, identity }: StreamState) =>
-    (key === ownKey || key.startsWith(`${ownKey}:`)) && !isCleanupStream(identity);
-  const others = listStreamsByName(state, getStreamGitRepoName(stream)).filter((it) => !isOfRule(it) && maySend(it));
+  const gitRepoStreamKey = toStreamKey({ ...stream.identity, subject: "" });
+  const isOfSameRule = ({ key, identity }: StreamState) =>
+    (key === gitRepoStreamKey || key.startsWith(`${gitRepoStreamKey}:`)) && !isCleanupStream(identity);
+  const others = listStreamsByName(state, getStreamGitRepoName(stream)).filter((it) => !isOfSameRule(it) && maySend(it));
   // A stream's receiver may have changed since it paged, or the stream may have no rule yet after a restart.
   const hasPagedThere = ({ alerted = [] }: StreamState) =>
     alerted.some((it) => JSON.stringify(it.pager) === JSON.stringify(rule.pager));

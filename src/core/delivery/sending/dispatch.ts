@@ -56,6 +56,7 @@ export function dispatchMessages(state: DeliveryState, now: number): DeliveryEff
     const [message] = stream.queue;
     if (message === undefined || phase !== "stored" || getPauseEndMs(stream) > now) continue;
     if (endpoints.getAvailableMs(address) > now) continue;
+    // null means that the endpoint is not being probed. Failures then do not affect the order.
     const failures = endpoints.countFailures(address);
     due.push({ stream, rule, message, address, failures: failures === null ? 0 : failures + stream.head.failures });
   }
@@ -131,7 +132,7 @@ export function getDispatchDueMs(state: DeliveryState): number {
   return next;
 }
 
-/** The end of the stream's own pause; Infinity if it waits for something other than time. */
+/** The end of the stream's pause, apart from its endpoint's pause; Infinity if it waits for something other than time. */
 function getPauseEndMs({ head: { phase, notBeforeMs, deferredUntilMs } }: StreamState): number {
   if (phase === "stored") return Math.max(notBeforeMs, deferredUntilMs);
   if (phase === "parked") return notBeforeMs;
@@ -148,6 +149,7 @@ function skipStream({ active }: DeliveryState, stream: StreamState): void {
   else active.wake(stream);
 }
 
+/** The side lane (side-lanes.ts) of a stream that may send and has only "No changes" queued; otherwise null. */
 function getSideLane(state: DeliveryState, stream: StreamState): EndpointAddress | null {
   const rule = stream.queue.length > 0 && hasOnlyUnchanged(stream) ? getSendingRule(state, stream) : null;
   const address = rule && getHeadAddress(stream, rule);
@@ -192,8 +194,8 @@ function createSend(state: DeliveryState, due: DueMessage, now: number): Deliver
   if (getJoinMode(due) !== undefined) return [{ kind: "send", send: createJoinedSend(state, due, now) }];
   markInFlight(state, due, now);
   // The destination chooses the write budget by `isUnchanged`, so the flag is dropped if a real change waits behind the message.
-  const { isUnchanged: _, ...urgent } = message;
-  const linked = setBoardUrl(rule, hasOnlyUnchanged(stream) ? message : urgent);
+  const { isUnchanged: _, ...withoutFlag } = message;
+  const linked = setBoardUrl(rule, hasOnlyUnchanged(stream) ? message : withoutFlag);
   const keepsPending = head.verify && hasOtherWording(stream);
   const sent = { stream: stream.key, rule, message: linked, verify: head.verify, keepsPending };
   return [{ kind: "send", send: { ...sent, ...getReceiverContext(stream, rule) } }];
@@ -207,6 +209,7 @@ function markInFlight(state: DeliveryState, { stream, address }: Pick<DueMessage
 
 function createJoinedSend(state: DeliveryState, due: DueMessage, now: number): Send {
   const found = collectJoinedMessages(state, due, (it) => getStoredHead(state, it));
+  // The request is sent for the first part's stream, and `joinedInFlight` passes its result on to the other parts.
   const joined = { ...(found[0] ?? due), message: joinMessages(found.map((it) => it.message)) };
   // A template that reads the number of apps could route the joined message differently from its parts.
   const keepsRoute = computeRouteKey(joined) === computeRouteKey(due);

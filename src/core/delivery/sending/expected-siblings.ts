@@ -19,8 +19,8 @@ export function* listExpectedSiblings(state: DeliveryState, wait: SiblingWait): 
     if (!isReporting(stream)) continue;
     const { forecast, gitRepoUid } = stream;
     for (const it of Object.values(forecast?.expected ?? {})) {
-      const isOwn = gitRepoUid === wait.gitRepoUid && wait.bundles.includes(it.bundle);
-      if (it.cause === wait.cause && !isOwn && areInSameCauseWindow(it, wait))
+      const isWaitingApp = gitRepoUid === wait.gitRepoUid && wait.bundles.includes(it.bundle);
+      if (it.cause === wait.cause && !isWaitingApp && areInSameCauseWindow(it, wait))
         yield { app: `${gitRepoUid} ${it.bundle}`, isLikely: it.isLikely };
     }
   }
@@ -35,6 +35,7 @@ export function hasSiblingBehind(state: DeliveryState, { branch, earlierCommits,
 }
 
 function readsAny(paths: readonly string[] | undefined, folders: ReadonlySet<string>): boolean {
+  // A GitRepo without `paths` reads the whole repository.
   if (paths === undefined) return folders.size > 0;
   return paths.some((it) => (it.includes("*") ? [...folders].some(createFolderMatcher([it])) : folders.has(it)));
 }
@@ -53,9 +54,12 @@ export function shouldWaitForSiblings(
   // The app's later updates are queued behind this message, so it does not wait if there are any.
   if (wait === undefined || cause === undefined || now >= wait.untilMs || queue.length > 1) return false;
   const isSucceeding = (commit: string) => state.siblings.has(siblingNames.succeeding(wait.branch, commit), isReporting);
+  // Earlier changes may have been unblocked together with this one. The message waits for their successes.
   if (wait.isUnblocked && wait.earlierCommits.some(isSucceeding)) return true;
+  // The message has been sent before, and a retry does not wait for more siblings.
   if (stream.head.sentMs > 0) return false;
-  if (listExpectedSiblings(state, wait).next().done !== true || hasSiblingBehind(state, wait)) return true;
+  const hasExpectedSibling = listExpectedSiblings(state, wait).next().done !== true;
+  if (hasExpectedSibling || hasSiblingBehind(state, wait)) return true;
   return state.siblings.has(siblingNames.holding(cause), isAlmostReady);
 }
 

@@ -80,13 +80,18 @@ export function decideSharedUpdateAction(
     if (hasSibling(hasReported)) return "leave";
     if (hasSibling((it) => state.inFlight.has(it.key))) return "wait";
   }
-  if (stream.head.sentMs > 0 || stream.queue.length > 1) return "send";
+  const isRetry = stream.head.sentMs > 0;
+  const blocksLaterMessages = stream.queue.length > 1;
+  if (isRetry || blocksLaterMessages) return "send";
   const waitMs = getSiblingWaitMs(message, { hasOpenSibling: () => hasSibling((it) => it.sharedAlert !== undefined) });
   if (now < createdMs + waitMs) return "wait";
   return now < createdMs + waitMs + storingWaitMaxMs && hasSibling(isAlmostReady) ? "wait" : "send";
 }
 
-/** Clusters that go offline together are detected in the same step, so that update needs no wait. */
+/**
+ * How long a message waits for siblings to appear. A reconnected cluster waits while other clusters of its alert are still
+ * offline. Clusters that go offline together are detected in the same step, so their messages need no wait.
+ */
 function getSiblingWaitMs(
   { event, rollout, endsFailure }: Message,
   { hasOpenSibling }: { hasOpenSibling: () => boolean },

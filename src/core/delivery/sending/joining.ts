@@ -81,7 +81,8 @@ export function collectJoinedMessages(
   const route = computeRouteKey(due);
   const siblings = [...state.siblings.lookUp(siblingNames.holding(cause))].flatMap((it) => getStoredHead(it) ?? []);
   const parts = siblings.filter((it) => mayJoin(it) && computeJoinKey(it) === joinKey && computeRouteKey(it) === route);
-  // A few apps can fail together by chance, and a message shows only one error.
+  // A few apps that had been running (`isLater`) can fail together by chance. A message shows only one error, so such apps are
+  // joined only if their errors are equal.
   const appCount = parts.reduce((sum, it) => sum + (it.message.appUpdate?.count ?? 0), 0);
   const needsSameError = due.message.appUpdate?.isLater === true && !isManyApps(appCount);
   const matching = needsSameError
@@ -96,7 +97,7 @@ export function getJoinMode({ rule, message }: Pick<HeadMessage, "rule" | "messa
   return message.appUpdate && getPresetJoinMode(rule.config);
 }
 
-/** One part can cause the rejection of a joined message, and must not block the other parts. */
+/** A rejected message is retried alone: it may have caused the rejection of a joined message, and must not block the others. */
 function mayJoin(pending: HeadMessage): boolean {
   const { head } = pending.stream;
   return getJoinMode(pending) !== undefined && head.parkedFor !== "Refused" && head.parkedFor !== "TemplateFailed";
@@ -138,7 +139,8 @@ export function selectSharedAlert(state: DeliveryState, pending: HeadMessage, wa
   );
   if (open !== undefined) return open.sharedAlert && { ...open.sharedAlert, escalations: undefined };
   const likelyCount = new Set([...listExpectedSiblings(state, wait)].flatMap((it) => (it.isLikely ? [it.app] : []))).size;
-  // A Job fails without warning, so the number of failures that will follow cannot be predicted.
+  // "blocked" is a failure of Fleet's Job. A Job fails without warning, so the number of failures that will follow cannot be
+  // predicted. Any sign of another failure is then enough: a broken server, an expected failure, or a GitRepo that is behind.
   const isShared =
     appUpdate.harm === "blocked"
       ? appUpdate.server !== undefined || likelyCount > 0 || hasSiblingBehind(state, wait)
@@ -164,6 +166,7 @@ const sameServerMs = 3_600_000;
  * True if a failure with the alert's cause belongs to the alert. An app that was healthy when the alert opened has a new outage.
  */
 function coversFailure(alert: SharedAlert, wait: SiblingWait, { server, isLater }: AppUpdate): boolean {
+  // `server` is set if Fleet's Job could not use a host, and no change caused that.
   if (server !== undefined) return wait.sinceMs <= alert.openedMs + sameServerMs;
   return areInSameCauseWindow(alert, wait) && (isLater !== true || wait.sinceMs <= alert.openedMs);
 }

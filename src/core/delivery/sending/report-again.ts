@@ -24,7 +24,8 @@ export function reportOthersAgain(
     if (other.key === key || other.orphanedFor !== "" || !isSameSlot) continue;
     const isClosed = (commit: string | undefined) => closed.some((it) => it.commit === commit);
     if (isClosed(other.acknowledged?.commit)) reportAgain(state, other, now);
-    if (other.acknowledged === null && other.origin === "") beginReporting(state, { stream: other, commit: last.commit }, now);
+    const hasNotBegunReporting = other.acknowledged === null && other.origin === "";
+    if (hasNotBegunReporting) beginReporting(state, { stream: other, commit: last.commit }, now);
     const [message] = other.queue;
     if (other.head.phase === "sending" && isClosed(message && getMessagePosition(message).commit)) markClosedInFlight(other);
   }
@@ -38,8 +39,8 @@ function beginReporting(state: DeliveryState, { stream, commit }: { stream: Stre
 }
 
 /**
- * Records that the last reported mark was overwritten, so that it is sent again. Does nothing if any phase would be reported
- * anyway.
+ * Records that the last reported mark was overwritten, so that it is sent again. Does nothing if no mark was reported, or the
+ * mark already counts as closed ("GitRepoRemoved"). The rollout is then reported anyway, whatever its phase.
  */
 export function reportAgain(state: DeliveryState, stream: StreamState, now: number): void {
   const { acknowledged } = stream;

@@ -118,6 +118,7 @@ function markDelivered(state: DeliveryState, { stream, message }: { stream: Stre
   markUnsavedWithoutUrgency(state, stream, now);
   acknowledgeMessage(stream, message);
 
+  // The stream's rule or GitRepo is gone, so its messages close its marks.
   if (stream.orphanedFor === "unreported" || stream.orphanedFor === "removed")
     reportOthersAgain(state, { stream, closed: message.commitResults.filter(({ result }) => result !== "gone") }, now);
   if (stream.head.isClosed) reportAgain(state, stream, now);

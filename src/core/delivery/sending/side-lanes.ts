@@ -34,6 +34,7 @@ export class SideLanes {
    * and each intent would cost a write later, to correct a mark that was never made.
    */
   admit(stream: StreamState, address: EndpointAddress): boolean {
+    // Under `every` no message is replaced, so each one needs its intent.
     if (stream.rule?.order !== "latest") return true;
     const { marksCommits, keepsRow, repeatsMessage } = getDestinationTraits(stream.destinationType);
     const { phase, notBeforeMs } = stream.head;
@@ -46,6 +47,7 @@ export class SideLanes {
     this.#prepared.set(address.endpoint, preparedCount + 1);
     if (phase !== "queued") return true;
     const availableMs = this.#state.endpoints.getAvailableMs(address);
+    // Infinity is not a pause: the endpoint only waits for a response.
     const isPaused = availableMs > this.#now && availableMs !== Infinity;
     deferHeadUntil(stream, isPaused ? availableMs : 0);
     return !isPaused && preparedCount < preparedMax;

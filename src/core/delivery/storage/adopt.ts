@@ -48,23 +48,25 @@ function adoptStream(state: DeliveryState, { stream, other }: { stream: StreamSt
   if (other.apps !== undefined) state.toEvaluate.add(stream.gitRepoUid);
   const isSending = stream.head.phase === "sending";
   const isOtherRepository = parseRepositoryKey(stream.repo) !== parseRepositoryKey(other.repo);
-  const isOtherAhead = !isSending && (isOtherRepository || getLastFinishedSequence(other) > getLastFinishedSequence(stream));
+  // This process continues from the other copy (`continueFrom`) only while it has no message in flight.
+  const continuesFromOther =
+    !isSending && (isOtherRepository || getLastFinishedSequence(other) > getLastFinishedSequence(stream));
   const ownPositions = new Set(listPossiblePositions(stream).map((it) => `${it.epoch} ${it.commit}`));
   const newPositions = listPositionsAfter(stream.acknowledged, other).filter(
     (it) => !ownPositions.has(`${it.epoch} ${it.commit}`),
   );
   const hasOtherMessages = other.queue.some((it) => !stream.queue.some(({ id }) => id === it.id));
-  if (!isOtherAhead && !hasOtherMessages && newPositions.length === 0) return;
+  if (!continuesFromOther && !hasOtherMessages && newPositions.length === 0) return;
   // Our queued messages are about the previous repository.
   if (isOtherRepository && !isSending) dropQueue(stream);
-  if (isOtherAhead) continueFrom(stream, other);
+  if (continuesFromOther) continueFrom(stream, other);
   else adoptPossiblePositions(stream, { possible: newPositions, hasOpenFailure: other.hasOpenFailure });
-  const takesLedger = !isOtherAhead && !isSending && needsOtherLedger(stream, other);
+  const takesLedger = !continuesFromOther && !isSending && needsOtherLedger(stream, other);
   if (takesLedger) {
     recordLedger(stream, other.ledger);
     adoptReceived(stream, { ...stream, reportedVersion: other.reportedVersion });
   }
-  adoptQueue(stream, other, { usesOtherLedger: isOtherAhead || takesLedger });
+  adoptQueue(stream, other, { usesOtherLedger: continuesFromOther || takesLedger });
   // Reevaluate with the adopted state. That also requeues the messages in `toRequeue`.
   if (followsGit(stream)) state.toEvaluate.add(stream.gitRepoUid);
   if (!isSending) waitForOtherProcess(stream, now);
@@ -132,11 +134,12 @@ function adoptQueue(stream: StreamState, other: StreamState, { usesOtherLedger }
   const stripLedgerVersion = ({ ledgerVersion: _version, ...message }: Message): Message => message;
   const [head] = stream.queue;
   const inFlight = stream.head.phase === "sending" && head !== undefined ? [head] : [];
-  const isOwn = (it: Message) => !inFlight.includes(it) && (it.sequence === 0 || it.sequence > stream.stored.sequence);
+  // A sequence of 0 means that the message has no number yet.
+  const isUnstored = (it: Message) => !inFlight.includes(it) && (it.sequence === 0 || it.sequence > stream.stored.sequence);
   // Our messages about apps are dropped. The adopted app records take precedence, and the next evaluation finds any update that
   // they are missing.
   const own = stream.queue
-    .filter((it) => isOwn(it) && it.appUpdate === undefined)
+    .filter((it) => isUnstored(it) && it.appUpdate === undefined)
     .map((it): Message => ({ ...(usesOtherLedger ? stripLedgerVersion(it) : it), id: "", sequence: 0 }));
   const otherMessages = other.queue
     .filter((it) => !inFlight.some(({ id }) => id === it.id))
@@ -144,12 +147,14 @@ function adoptQueue(stream: StreamState, other: StreamState, { usesOtherLedger }
   // The previous holder may have sent a message that it withdrew. A repeat must use the same id.
   const unanswered = other.unanswered ?? stream.unanswered;
   const sequence = Math.max(stream.stored.sequence, other.sequence);
-  const { installation } = other.sequence >= stream.stored.sequence ? other : stream;
-  if (other.sequence >= stream.stored.sequence) setSharedAlert(stream, other.sharedAlert);
+  const hasOtherLastNumber = other.sequence >= stream.stored.sequence;
+  const { installation } = hasOtherLastNumber ? other : stream;
+  if (hasOtherLastNumber) setSharedAlert(stream, other.sharedAlert);
   // The Delivery has the messages up to this number. After another conflict, they must not count as our own.
   setStoredSequence(stream, sequence);
   if (stream.rule?.order === "latest" && own.length > 0) {
-    // Our message replaces the previous holder's, but reuses that message and its id if both report the same event.
+    // Our message replaces the previous holder's, but reuses that message and its id if both report the same event. A stream
+    // about rollouts does not keep our message, because the next evaluation composes it again.
     const queue = followsGit(stream) ? inFlight : [...inFlight, ...own];
     adoptMergedQueue(stream, {
       queue,
@@ -160,6 +165,7 @@ function adoptQueue(stream: StreamState, other: StreamState, { usesOtherLedger }
     });
     return;
   }
+  // Our messages about rollouts can follow the previous holder's messages only once the order of their commits is known.
   const toRequeue = followsGit(stream) ? [...stream.toRequeue, ...own] : stream.toRequeue;
   adoptMergedQueue(stream, { queue: [...inFlight, ...otherMessages], sequence, installation, unanswered, toRequeue });
   if (!followsGit(stream)) for (const it of own) appendUnlessDuplicate(stream, it);

@@ -26,9 +26,10 @@ export function recordIntent(stream: StreamState, message: Message): void {
   // A GitHub deployment takes two requests. So any message may leave a deployment without a status, even after an outcome.
   const mayLeavePending = showsEnvironment || message.event === "GitRepoDeploying";
   // A "No changes" that is replaced unsent leaves nothing to correct. If it was sent, it stays true until a rollback.
-  const isNoChanges =
+  // An empty `shows` means that no earlier message was intended for the commit.
+  const isFirstNoChanges =
     message.isUnchanged === true && message.event === "GitRepoReady" && stream.journal.commits.at(-1)?.shows === "";
-  if (mayLeavePending || !isNoChanges)
+  if (mayLeavePending || !isFirstNoChanges)
     recordJournal(
       stream,
       markShownStatesUnknown(stream.journal, position.commit, {

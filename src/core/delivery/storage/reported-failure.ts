@@ -19,6 +19,8 @@ export function canStreamFail(stream: StreamState): boolean {
   if (isCleanupStream(identity) || rule?.isPrevious === true || isSendingDisabled(stream)) return false;
   if (orphanedFor === "") return true;
   const { marksCommits, keepsRow } = getDestinationTraits(destinationType);
+  // An orphan's failure to close marks or rows counts only if its stage has no clusters left ("vacant"), so its rule still
+  // exists.
   return rule !== null && (orphanedFor === "vacant" || !(marksCommits || keepsRow));
 }
 
@@ -43,6 +45,7 @@ export function getReportedFailure(state: DeliveryState, stream: StreamState): s
 export function describeWriteFailure({ deliveryByStream }: DeliveryState, stream: StreamState): string {
   if (!hasPendingMessages(stream) || stream.head.phase !== "storing") return "";
   let delivery = deliveryByStream.get(stream.key);
+  // After a split, the write waits for the new Delivery, so the failure of that Delivery is the cause.
   while (delivery !== undefined && delivery.waitsFor !== null) delivery = delivery.waitsFor;
   if (delivery === undefined || !isWriteFailing(delivery)) return "";
   return `Delivery ${delivery.namespace}/${delivery.name} cannot be written: ${delivery.writeError}`;

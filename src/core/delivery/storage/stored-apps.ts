@@ -72,6 +72,7 @@ export function storeReportedApps(apps: ReportedApps, ran: LastRunBundles): unkn
  * app does not show which version it replaces.
  */
 function packRecords(records: readonly ReportedAppRecord[], ran: LastRunBundles): string {
+  // A record may refer to the bundles of the last success only if those are small enough to be stored.
   const base = new Map(ran === undefined || packBundles(ran) === undefined ? [] : ran.map((it) => [it.name, it]));
   const packWith = (selectFacts: (facts: BundleFacts) => BundleFacts) =>
     deflateJson(

@@ -128,6 +128,7 @@ function packTags({ tags }: Ledger): object {
 
 /** The packed difference from `ran`; undefined if there is none, and null if the bundles cannot be restored from it. */
 function storeBundles({ bundles, entries }: Ledger, ran: readonly BundleFacts[] | undefined): string | null | undefined {
+  // The ledger's bundles are not known. If the ledger has entries, null keeps a restart from using `ran` in their place.
   if (bundles === undefined) return ran === undefined || entries.length === 0 ? undefined : null;
   const isBaseStored = ran === undefined || ran.length <= plainBundlesMax || packBundles(ran) !== undefined;
   const difference = diffBundles(ran, bundles);

@@ -15,7 +15,7 @@ const alertedBytesMax = 16_384;
  * All configured fields are validated again before they are used.
  */
 export interface AlertedReceiver {
-  /** Each override's spec for the destination, the highest level first. */
+  /** Each override's spec for the destination, in the order in which the overrides are applied. */
   readonly overrides: readonly { readonly name: string; readonly written: { readonly webhook?: unknown } }[];
   /** Set if the first override added the destination, so there is no default above it. */
   readonly isAdded?: true | undefined;
@@ -45,14 +45,16 @@ export function buildAlertedReceiver(
   { gitRepoNamespace, gitRepoName }: Readonly<Record<"gitRepoNamespace" | "gitRepoName", string>>,
 ): AlertedReceiver {
   const isAdded = getRuleAuthor(rule).name !== rule.notification.name;
-  const writers = (rule.levels ?? []).flatMap(({ notification: { name }, configured }) =>
+  // A level is one Notification in the chain of overrides. Unless an override added the destination, the first spec is the
+  // default.
+  const specs = (rule.levels ?? []).flatMap(({ notification: { name }, configured }) =>
     configured ? { name, written: configured } : [],
   );
-  const mayStore = rule.notification.kind === "Notification" || isPlatformNamespace(gitRepoNamespace);
+  const mayStorePager = rule.notification.kind === "Notification" || isPlatformNamespace(gitRepoNamespace);
   return {
-    ...(isAdded ? { overrides: writers, isAdded } : { overrides: writers.slice(1) }),
+    ...(isAdded ? { overrides: specs, isAdded } : { overrides: specs.slice(1) }),
     ...(gitRepoName === "" && { target: rule.target }),
-    ...(rule.pager === undefined ? { isMessageOnly: true } : mayStore && { pager: rule.pager }),
+    ...(rule.pager === undefined ? { isMessageOnly: true } : mayStorePager && { pager: rule.pager }),
   };
 }
 
@@ -63,8 +65,8 @@ export function getReceiverLevelsKey({ overrides, target }: AlertedReceiver): st
 }
 
 /**
- * An edit changes the key only for a pager. A chat or a program has no alert to resolve, so nothing is sent to its previous
- * address.
+ * Identifies a receiver. An edit of the destination changes the key only for a pager. A chat or a program has no alert to
+ * resolve, so nothing is sent to its previous address.
  */
 export function getAlertedReceiverKey(receiver: AlertedReceiver): string {
   return getReceiverLevelsKey(receiver) + (receiver.pager === undefined ? "" : `#${toShortHash(JSON.stringify(receiver.pager))}`);

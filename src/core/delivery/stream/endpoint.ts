@@ -137,6 +137,7 @@ export class Endpoints {
     if (freeSlots <= 0) return Infinity;
     const tracked = this.#byName.get(endpoint);
     if (tracked === undefined) return 0;
+    // An endpoint that is its own host shares the slots with no other endpoint.
     const shareOfHost = endpoint === host ? Infinity : freeSlots * requestsPerFreeSlot;
     const isOneAtATime = isProbing(tracked) || isSideLane === true;
     const inFlightMax = isOneAtATime ? 1 : Math.min(shareOfHost, getConcurrencyLimit(tracked.throttle));
@@ -181,8 +182,8 @@ export class Endpoints {
     tracked.inFlight -= 1;
     applyOutcome(tracked, { address, outcome }, now);
     this.#byName.delete(endpoint);
-    if (tracked.inFlight > 0 || tracked.failures > 0 || tracked.pausedUntilMs > now || tracked.throttle !== null)
-      this.#byName.set(endpoint, tracked);
+    const needsEntry = tracked.inFlight > 0 || tracked.failures > 0 || tracked.pausedUntilMs > now || tracked.throttle !== null;
+    if (needsEntry) this.#byName.set(endpoint, tracked);
     this.#evictOldest();
   }
 
@@ -215,6 +216,7 @@ function applyOutcome(
   const madeNoRequest = isRetry ? outcome.endpoint === "unasked" : outcome.kind === "park" && noRequestCodes.has(outcome.code);
   if (madeNoRequest) return;
   const { endpoint, repository } = address;
+  // The endpoint has responded, so it works, even if it rejected this message.
   if (outcome.kind === "delivered" || outcome.kind === "park" || (isRetry && outcome.endpoint === "answered")) {
     tracked.failures = 0;
     tracked.failuresByRepository.clear();

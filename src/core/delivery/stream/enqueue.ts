@@ -52,6 +52,7 @@ function enqueueReplacing(stream: QueueOwner, rule: Rule, message: Message): Enq
 
 function isQueuedLast({ queue }: QueueOwner, rule: Rule, message: Message): boolean {
   const last = queue.at(-1);
+  // `endedIn` means that the state in the last message has ended since. If that state returns, it is reported again.
   return last !== undefined && last.endedIn === undefined && isRedundant(last, message, rule);
 }
 
@@ -91,6 +92,7 @@ function unparkForOtherCommit(stream: QueueOwner, message: Message): void {
 
 /** Drops the oldest messages that are not in flight until count and bytes are within their bounds. */
 function dropOverflow(stream: QueueOwner): number {
+  // A queue head that has left the phase "queued" stays, and so does the newest message.
   const first = stream.head.phase === "queued" ? 0 : 1;
   const before = stream.dropped;
   while (stream.queue.length > first + 1 && isOverfull(stream.queue)) dropQueuedMessage(stream, first);

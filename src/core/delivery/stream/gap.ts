@@ -6,7 +6,8 @@ import { getMessagePosition } from "./receiver-position.ts";
 
 /**
  * Repairs the queue behind a dropped message. The next message takes over its `previousCommit`. If the dropped message was a
- * success, the next success names its pull requests. They did run, so a failure names them only if that same commit fails.
+ * success, the next success names its pull requests. Those pull requests were deployed, so a failure names them only if the
+ * dropped message's commit fails.
  */
 export function closeQueueGap(dropped: Message, behind: readonly Message[]): readonly Message[] {
   const [next, ...others] = dropped.endsFailure === true ? transferResolve(behind) : behind;

@@ -62,10 +62,13 @@ export const emptyJournal: Journal = { commits: [], runs: "", attempt: "", ready
  */
 export function isQuietJournalStep(before: Journal, after: Journal): boolean {
   const lastNotQuiet = after.commits.findLast((it) => !isQuiet(it));
-  if (lastNotQuiet === after.commits.at(-1) || (lastNotQuiet !== undefined && lastNotQuiet.outcome !== "ran")) return false;
+  const endsWithQuietCommit = lastNotQuiet !== after.commits.at(-1);
+  const followsSuccessOrNothing = lastNotQuiet === undefined || lastNotQuiet.outcome === "ran";
+  if (!endsWithQuietCommit || !followsSuccessOrNothing) return false;
   return after.commits.every((it) => isQuiet(it) || before.commits.includes(it));
 }
 
+/** True if no message was intended for the commit, and it has not failed, ended a failure or changed anything so far. */
 function isQuiet({ shows, change, outcome, isRecovery }: SeenCommit): boolean {
   if (shows !== "" || change === "some" || isRecovery === true) return false;
   return outcome === "open" || (outcome === "ran" && change === "none");
@@ -108,6 +111,7 @@ export function listRewritableCommits(journal: Journal): readonly string[] {
   return listOpenCommits(journal).flatMap((it) => (it.outcome === "failed" ? [] : it.commit));
 }
 
+/** True if the receiver may show a state for the commit that is not final. This is independent of the outcome "open". */
 export function isCommitOpen({ shows }: SeenCommit): boolean {
   return shows === "unknown" || shows === "pending" || shows === "waiting" || shows === "crowdedOut";
 }

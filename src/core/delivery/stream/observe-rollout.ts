@@ -45,12 +45,13 @@ export function observeRollout(
 function createSeenCommit({ key: { commit }, mayHaveComeEarlier }: Rollout, commits: readonly SeenCommit[]): SeenCommit {
   const index = commits.findIndex((it) => it.commit === commit);
   const { shows = "", change } = commits[index] ?? {};
-  const isUnreported = change === "some" && !commits.slice(index).some((it) => it.outcome !== "open" && isDeliveredOrSkipped(it));
+  const hasUnreportedChange =
+    change === "some" && !commits.slice(index).some((it) => it.outcome !== "open" && isDeliveredOrSkipped(it));
   return {
     commit,
     outcome: "open",
     shows,
-    ...(isUnreported && { change }),
+    ...(hasUnreportedChange && { change }),
     ...(mayHaveComeEarlier && { mayHaveComeEarlier }),
   };
 }
@@ -70,7 +71,8 @@ function updateSeenCommit(seenCommit: SeenCommit, rollout: Rollout, commits: rea
   if (outcome !== "ran") return { ...seenCommit, outcome, change };
   const { isRecovery: _isRecovery, isSkipped: _isSkipped, hadProblem: _hadProblem, ...kept } = seenCommit;
   if (!isFailing(commits)) return { ...kept, outcome, change };
-  // A commit that fixes a broken fleet.yaml may change no cluster, but its author waits for the outcome.
+  // A commit that fixes a broken fleet.yaml may change no cluster, but its author waits for the outcome. So the commit counts
+  // as a change, unless it had an outcome before, or a commit since the failure has changed something.
   const sinceFailure = commits.slice(commits.findLastIndex((it) => it.outcome !== "open") + 1);
   const isTheFix = seenCommit.outcome === "open" && sinceFailure.every((it) => it.change !== "some");
   return { ...kept, outcome, change: isTheFix ? "some" : change, isRecovery: true };
@@ -88,6 +90,7 @@ function detectChange(rollout: Rollout, commits: readonly SeenCommit[]): SeenCom
   }
   // The author of a fix waits for its outcome in every target, even where an unhealthy app keeps the rollout from succeeding.
   if (rollout.changed || (rollout.applied && rollout.followsFailedJob === true)) return "some";
+  // In each of these cases the commit has reached the clusters, so a change would have shown by now.
   return rollout.phase === "ready" || rollout.failure?.kind === "cluster" || isAlreadySettled(rollout) ? "none" : undefined;
 }
 

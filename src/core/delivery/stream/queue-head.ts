@@ -110,11 +110,13 @@ export function scheduleSendRetry(
   const { head, key } = stream;
   const isRetry = outcome.kind === "retry";
   const wantedMs = isRetry ? outcome.notBeforeMs : (outcome.settledMs ?? head.sentMs + limits.unknownOutcomeMs);
-  // The endpoint enforces the rest of its own pause, which must not delay the message once the destination has another URL.
+  // If the whole endpoint pauses that long, the message's pause is capped. The endpoint enforces the rest, and the message is
+  // not delayed once the destination has another URL.
   const requestedMs = isRetry && outcome.endpointUntilMs >= wantedMs ? Math.min(wantedMs, now + pauseMaxMs) : wantedMs;
   const maxMs = Math.min(retryMaxMs, pauseMaxMs);
   const failures = head.failures + (isWaitOutcome(outcome) ? 0 : 1);
   const pauseMs = isWaitOutcome(outcome) ? 0 : computeBackoffMs(failures, key, { minMs: limits.retryMinMs, maxMs });
+  // The write budget may still allow a more important message, so a message that replaces this one must not inherit the pause.
   const isDeferred = isRetry && outcome.isOverBudget === true;
   changeHead(stream, {
     phase: "stored",

@@ -49,15 +49,15 @@ const change: Change<StreamQueue> = changeStream;
  */
 export function withdrawWaitingMessages(stream: QueueOwner): number {
   if (stream.queue.length === 0) return 0;
-  const keep = stream.head.phase === "sending" ? 1 : 0;
-  const superseded = stream.queue.length - keep;
+  const inFlightCount = stream.head.phase === "sending" ? 1 : 0;
+  const superseded = stream.queue.length - inFlightCount;
   const [head] = stream.queue;
   // A queue head that was never sent must not overwrite an earlier `unanswered` message.
-  const mayBeSent = head !== undefined && head.id !== "" && stream.head.sentMs > 0;
-  if (keep === 0 && getDestinationTraits(stream.destinationType).repeatsMessage && mayBeSent)
+  const mayHaveArrived = head !== undefined && head.id !== "" && stream.head.sentMs > 0;
+  if (inFlightCount === 0 && getDestinationTraits(stream.destinationType).repeatsMessage && mayHaveArrived)
     change(stream, { unanswered: head });
-  change(stream, { queue: stream.queue.slice(0, keep) });
-  if (keep === 0) resetHeadKeepingPause(stream);
+  change(stream, { queue: stream.queue.slice(0, inFlightCount) });
+  if (inFlightCount === 0) resetHeadKeepingPause(stream);
   return superseded;
 }
 
@@ -122,6 +122,7 @@ function selectInstallation(
 ): string {
   const resolvesSharedAlert = next.sharedUpdate !== undefined && next.endsFailure === true;
   const isFailing = hasOpenFailure || resolvesSharedAlert || queue.some((it) => it.sequence !== 0 && it.rollout.failure !== null);
+  // A sequence of 0 means that no message was numbered yet, so there is no previous name.
   const keepsName = isFailing && sequence !== 0 && getDestinationTraits(destinationType).repeatsMessage;
   return keepsName || rule === null ? installation : (rule.installation ?? "");
 }

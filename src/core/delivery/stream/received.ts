@@ -50,6 +50,7 @@ export type ReceivedState = ReceivedFields & Pick<StreamAttachment, "destination
 
 const change: Change<ReceivedFields> = changeStream;
 
+/** Returns the state of the receiver after it has received `message`. */
 export function applyReceivedMessage(
   { destinationType, possible, deployedCommit, reportedVersion, hasOpenFailure, failing }: ReceivedState,
   message: Message,
@@ -57,18 +58,20 @@ export function applyReceivedMessage(
   const position = getMessagePosition(message);
   const isDeployed = isDeployedEvent(position.event);
   // Keep the coarse intent of a deploying commit: it is still stored, and covers the coming outcome.
-  const isOpen = message.event === "GitRepoDeploying";
+  const isDeploying = message.event === "GitRepoDeploying";
+  // The last two cases are recoveries that the rule does not report.
   const hasRecovered =
     isDeployed || message.endsFailure === true || message.endedIn !== undefined || Boolean(message.runningUnreported);
   return {
     destinationType,
     acknowledged: getFinalPosition(message),
-    possible: isOpen ? possible.filter((it) => isSamePosition(it, position) && it.event === "any") : [],
+    possible: isDeploying ? possible.filter((it) => isSamePosition(it, position) && it.event === "any") : [],
     deployedCommit: isDeployed ? position.commit : deployedCommit,
+    // A success that an earlier release queued has no `ledgerVersion`. `buildLegacyLedger` gives its entries the first version.
     reportedVersion: Math.max(reportedVersion, message.ledgerVersion ?? (isDeployed ? emptyLedger.version : 0)),
     runningUnreported: message.runningUnreported ?? "",
     hasOpenFailure: !hasRecovered && (hasOpenFailure || message.rollout.failure !== null),
-    shownText: isOpen && !isProgressShown(destinationType, message) ? "" : computeShownText(destinationType, message),
+    shownText: isDeploying && !isProgressShown(destinationType, message) ? "" : computeShownText(destinationType, message),
     wording: showsStatus(destinationType) ? currentWording : undefined,
     shownCauseId: message.rollout.causeId,
     failing: hasRecovered ? undefined : (message.failing ?? failing),
@@ -115,7 +118,7 @@ export function assumeShown(stream: ReceivedState, text: string): void {
 /** Records that the receiver may get `message` from now on. `position` replaces the possible position of the same epoch. */
 export function addPossiblePosition(stream: ReceivedState, position: ReceiverPosition, message: Message): void {
   const possible = [...stream.possible.filter((it) => it.epoch !== position.epoch), position].slice(-possiblePositionsMax);
-  // Without a list, the open failure would seem to have been reported by an earlier release (see `failing`).
+  // A new failure starts with an empty list, because an absent list means that an earlier release reported the open failure.
   const failing = stream.failing ?? (message.failing && !stream.hasOpenFailure ? [] : undefined);
   const { shownCluster = message.bundle && message.cluster?.name } = stream;
   change(stream, { possible, failing, shownCluster, hasOpenFailure: stream.hasOpenFailure || message.rollout.failure !== null });

@@ -4,7 +4,10 @@ import { isPreviewSubject } from "./followed-subjects.ts";
 import { isRemovalRow } from "./rows.ts";
 import type { StreamState } from "./stream.ts";
 
-/** These orphans get no row: they have no deployment to show, or another shard reports it. A muted stream keeps its row. */
+/**
+ * These orphans get no row: another shard reports the GitRepo ("moved"), the rule is gone ("unreported"), or the target has no
+ * clusters left ("vacant"). A stream whose rule is only suspended keeps its row.
+ */
 const reasonsWithoutRow: ReadonlySet<StreamState["orphanedFor"]> = new Set<StreamState["orphanedFor"]>([
   "moved",
   "unreported",
@@ -21,12 +24,18 @@ export function sharesComment(other: StreamState, stream: StreamState): boolean 
     other !== stream &&
     getDestinationTraits(other.destinationType).keepsRow &&
     (isPreviewSubject(subject) ? other.identity.subject === subject : !isPreviewSubject(other.identity.subject)) &&
-    (!reasonsWithoutRow.has(other.orphanedFor) || (other.orphanedFor === "vacant" && isRemovalRow(other.row))) &&
+    hasRow(other) &&
     areOnOneHost([other.account, stream.account]) &&
+    // Only a ClusterNotification serves several tenants. `owner` is the tenant whose override has changed the destination.
     (notification.kind === "Notification" || other.owner === stream.owner) &&
     other.identity.destination === destination &&
     other.identity.notification.name === notification.name &&
     other.identity.notification.namespace === notification.namespace &&
     other.identity.notification.kind === notification.kind
   );
+}
+
+function hasRow({ orphanedFor, row }: StreamState): boolean {
+  // If a commit took the GitRepo off the target, the row stays to show that removal.
+  return !reasonsWithoutRow.has(orphanedFor) || (orphanedFor === "vacant" && isRemovalRow(row));
 }

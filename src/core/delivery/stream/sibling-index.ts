@@ -12,6 +12,7 @@ export class SiblingIndex {
   readonly #changed = new Set<StreamState>();
 
   markChanged(stream: StreamState): void {
+    // Only a stream that reports apps, shares an alert or has a message with a cause can have siblings.
     const mayHaveNames = (stream.apps ?? stream.sharedAlert ?? getMessageCause(stream.queue.at(-1))) !== undefined;
     if (mayHaveNames || this.#names.has(stream)) this.#changed.add(stream);
   }

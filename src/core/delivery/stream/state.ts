@@ -207,6 +207,7 @@ export function markDeliveryDirty(
   delivery: Delivery,
   { isUrgent, flushMs = acknowledgementFlushMs, now }: WriteUrgency,
 ): void {
+  // Keep the change that is due first. A clean Delivery has `dirtySinceMs` Infinity, so any change comes before that.
   if (now + flushMs < delivery.dirtySinceMs + delivery.flushMs) {
     delivery.dirtySinceMs = now;
     delivery.flushMs = flushMs;

@@ -72,12 +72,12 @@ export function canFlushLazily({ destinationType, rolloutMemory, lastError, stuc
  */
 export function isStreamMuted({ orphanedFor, rule, queue }: Pick<StreamState, "orphanedFor" | "rule" | "queue">): boolean {
   if (orphanedFor === "muted" || orphanedFor === "suspended") return true;
-  const isAbandoned = orphanedFor === "unreported" || (orphanedFor === "vacant" && rule?.order !== "every");
+  const isTargetGone = orphanedFor === "unreported" || (orphanedFor === "vacant" && rule?.order !== "every");
   // A target that is gone still gets the message that ends an open failure or rollout (core/reports/events/failure-gone.ts).
   const { event, endsFailure, endsRollout } = queue.at(-1) ?? {};
   const endsOpenState =
     event === "AppRemoved" || (event === "GitRepoRemoved" && (endsFailure === true || endsRollout !== undefined));
-  return isAbandoned && !endsOpenState;
+  return isTargetGone && !endsOpenState;
 }
 
 /**
@@ -86,8 +86,9 @@ export function isStreamMuted({ orphanedFor, rule, queue }: Pick<StreamState, "o
  */
 export function isSendingDisabled(stream: StreamState): boolean {
   const { marksCommits, keepsRow } = getDestinationTraits(stream.destinationType);
-  const isClosing = keepsRow && stream.orphanedFor === "vacant" && stream.queue[0]?.event === "GitRepoRemoved";
-  const isMutedNow = (isStreamMuted(stream) && !isClosing) || stream.rule?.suspended === true;
+  // A stream whose target has no clusters left ("vacant") still sends the message that closes its comment rows.
+  const isClosingRows = keepsRow && stream.orphanedFor === "vacant" && stream.queue[0]?.event === "GitRepoRemoved";
+  const isMutedNow = (isStreamMuted(stream) && !isClosingRows) || stream.rule?.suspended === true;
   return stream.orphanedFor === "moved" || (isMutedNow && !marksCommits);
 }
 
