@@ -37,6 +37,7 @@ export function recordNotificationChange(state: CoreState, change: NotificationC
   if (candidates.identity.name === "") return;
   const key = getNotificationKey(candidates.identity);
   edited.set(key, candidates.identity);
+  // Only a removal has no uid.
   if (!("uid" in candidates)) return void byKey.delete(key);
   const before = byKey.get(key);
   const { reported = "", lastSentMs = 0 } = before?.uid === candidates.uid ? before : {};
@@ -45,8 +46,8 @@ export function recordNotificationChange(state: CoreState, change: NotificationC
 
 /**
  * Resolves the rules again, and unparks the streams of the edited Notifications. No message is sent until its GitRepo is
- * reevaluated, because the stream has the old rule until then. An edit can be validated against the other levels only if
- * `isComplete`.
+ * reevaluated, because the stream has the old rule until then. `isComplete` means that all Notifications have been read.
+ * Only then can an edit be validated against the Notifications that it overrides.
  */
 export function applyNotificationChanges(state: CoreState, now: number, isComplete = state.isSynced): void {
   const { notifications, repositoryPolicy: policy, isOwnHost, ownHostUrls, boardUrl, installation, gitCaches } = state;
@@ -114,7 +115,7 @@ function invalidateAllRules(state: CoreState): void {
   for (const { uid } of state.inventory.gitRepos()) state.toEvaluate.add(uid);
 }
 
-/** Schedules a new verdict for the GitRepos that these levels select, and for those that compete with them for a context. */
+/** Schedules a new verdict for the GitRepos that these Notifications select, and for their competitors for a context. */
 function invalidateSelectedRules(state: CoreState, levels: readonly Notification[]): void {
   const { notifications, inventory, delivery, toEvaluate } = state;
   const isSelected = (it: Parameters<typeof findSelectingNotifications>[1]) => findSelectingNotifications(levels, it).length > 0;
@@ -129,6 +130,7 @@ function invalidateSelectedRules(state: CoreState, levels: readonly Notification
     const before = notifications.contextOwners.get(repository);
     const after = findContextOwners(state, repository);
     notifications.contextOwners.set(repository, after);
+    // Only contested contexts have an entry. `before` is undefined if the owners were not cached.
     const mayBeContested = before === undefined || before.size > 0 || after.size > 0;
     if (mayBeContested) for (const { uid } of state.gitRepos.findByRepository(repository)) toEvaluate.add(uid);
   }
@@ -147,7 +149,7 @@ function invalidateSelectedRules(state: CoreState, levels: readonly Notification
   scheduleClusterCheck(state);
 }
 
-/** Unparks the streams of the edited Notifications' families, and those whose last rule has an edited level. */
+/** Unparks the streams of the edited Notifications' families, and those whose last rule came from an edited one. */
 function unparkEdited({ notifications: { byKey, edited }, delivery }: CoreState, now: number): void {
   const families = new Set(
     [...edited].map(([key, identity]) => {

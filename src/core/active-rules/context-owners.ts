@@ -57,7 +57,8 @@ function listClaims(state: CoreState, gitRepos: readonly GitRepoRecord[], { isEl
   return gitRepos.flatMap((gitRepo) =>
     state.notifications.resolution.getRules(gitRepo).rules.flatMap((rule) => {
       const key = getContextKey(state.installation, getHostedMarkName(rule, gitRepo, state.isOwnHost));
-      if (key === "" || !(isActive({ rule, gitRepo }) || isGateRule(rule))) return [];
+      const writesNoName = key === "";
+      if (writesNoName || !(isActive({ rule, gitRepo }) || isGateRule(rule))) return [];
       return [{ owner: getOwnerId(rule, gitRepo), rule, gitRepo, key, isElsewhere }];
     }),
   );
@@ -77,6 +78,7 @@ function selectWinner(state: CoreState, claims: readonly Claim[]): Claim | undef
   const writers = sorted.filter((it) => !it.isElsewhere && isActive(it));
   if (!claims.some((it) => isGateRule(it.rule))) return writers[0];
   const [strongest] = sorted.toSorted((one, other) => rankClaim(state, other) - rankClaim(state, one));
+  // Only a final rule can take the name from a final rule.
   const canCompete = ({ rule, gitRepo }: Claim) =>
     gitRepo.namespace === strongest?.gitRepo.namespace && (rule.isFinal === true || strongest.rule.isFinal !== true);
   return writers.find(canCompete) ?? strongest;
@@ -102,7 +104,7 @@ function rankUsage(state: CoreState, claim: Claim): number {
   return hasWritten(state, claim) ? 3 : 0;
 }
 
-/** True if the rule's stream uses the name, and has not lost it. */
+/** True if the rule's stream uses the name, and has not been orphaned as "unreported". */
 function hasWritten(state: CoreState, { rule, gitRepo, key }: Claim): boolean {
   const name = isGroupingRule(rule) ? createGroupFinder(state)(gitRepo).name : gitRepo.name;
   return listStreamsByName(state.delivery, `${gitRepo.namespace}/${name}`).some(

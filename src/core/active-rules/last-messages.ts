@@ -30,7 +30,7 @@ export function endUnreportedStream(
   now: number,
 ): OrphanReason {
   const pager = findPagerToResolve(state, stream);
-  const rule = pager ?? findLostTargetRule(state, stream, gitRepos);
+  const rule = pager ?? findRemovedTargetRule(state, stream, gitRepos);
   const reason = pager === null ? "unreported" : "vacant";
   reportFailureGone(state.delivery, { stream, rule, isStillDeployed: true }, now);
   reportAllAppsRemoved(state.delivery, { stream, rule, reason }, now);
@@ -51,9 +51,12 @@ function findPagerToResolve(state: CoreState, stream: StreamState): Rule | null 
  */
 export function endDeletedStream(state: CoreState, stream: StreamState, now: number): void {
   const pager = findPagerToResolve(state, stream);
+  // A pager with an open alert gets its resolve even if the GitRepo was no longer reported.
   const isUnwanted = wasUnreported(stream) && pager === null;
-  const shouldReport = stream.orphanedFor !== "removed" && !isUnwanted;
+  const wasEndedBefore = stream.orphanedFor === "removed";
+  const shouldReport = !wasEndedBefore && !isUnwanted;
   if (isUnwanted) withdrawWaitingMessages(stream);
+  // A rule with `isPrevious` is no longer in effect, and only resolves the alerts that it has opened.
   const isResolvingAtPager = stream.rule?.isPrevious === true && pager !== null;
   const rule = isResolvingAtPager ? pager : (findDeletedGitRepoRule(state, stream) ?? pager);
   setFinalRule(rule && isAppStream(stream.identity) ? toAppStreamRule(rule) : rule, stream);
@@ -71,8 +74,13 @@ export function endDeletedStream(state: CoreState, stream: StreamState, now: num
  * The rule for the last message of a target that was removed from its Notification; null if more than the target was removed.
  * After a restart the target's own rule is unknown, so the unnamed target's rule is used.
  */
-function findLostTargetRule(state: CoreState, { identity, rule }: StreamState, gitRepos: readonly GitRepoRecord[]): Rule | null {
-  if (hasStreamTarget(state, identity, gitRepos) !== false) return null;
+function findRemovedTargetRule(
+  state: CoreState,
+  { identity, rule }: StreamState,
+  gitRepos: readonly GitRepoRecord[],
+): Rule | null {
+  const isTargetKnownToBeGone = hasStreamTarget(state, identity, gitRepos) === false;
+  if (!isTargetKnownToBeGone) return null;
   const unnamed = gitRepos
     .flatMap((it) => resolveGitRepoRules(state, it))
     .find((it) => isRuleForStream(it, { ...identity, target: "" }));

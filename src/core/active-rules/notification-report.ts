@@ -61,6 +61,7 @@ function buildReport(
     ...(warnings.length > 0 && { warnings: warnings.slice(0, limits.problemsMax) }),
     isRejected: lastValid === null,
     ...(lastValid !== null && { lastValid }),
+    // `problems` begins with those of the rejected spec. The rest belong to the last valid spec.
     ...(hasFallback && { fallback: { problems: problems.slice(known.problems.length).slice(0, limits.problemsMax) } }),
     failing: findWorstFailure(state, { failing, undecidedStreams, predicted }) ?? describeBadReferences(references),
     streams: {

@@ -65,10 +65,11 @@ export function reportNotifications(state: CoreState, now: number): CoreEffect[]
   if (preflight !== undefined) runPreflight(state, preflight);
   const findUnmatched = preflight && createUnmatchedFinder(state);
   const buildReport = createReportBuilder(state);
+  // One step checks only this many new or edited specs. The others follow after a pause.
   let remaining = limits.firstReportsMax;
   for (const [key, known] of state.notifications.byKey) {
     const predicted = preflight?.failures.get(key) ?? null;
-    // The result of the check will trigger another report.
+    // A Secret has not been read yet. The result of that read will trigger another report.
     if (predicted === "unchecked") continue;
     if (known.notification !== null && takeFirstVisit(state, known.notification)) remaining -= 1;
     if (remaining < 0) {
@@ -85,7 +86,7 @@ export function reportNotifications(state: CoreState, now: number): CoreEffect[]
   return effects;
 }
 
-/** True once for each spec and each set of levels above it. */
+/** True at the first call for a spec, and again after a Notification that it overrides has changed. */
 function takeFirstVisit({ notifications }: CoreState, own: Notification): boolean {
   let isFirst = false;
   visitOnce([own, ...findLevelsAbove(own, notifications.resolution.levels.all)], () => (isFirst = true));

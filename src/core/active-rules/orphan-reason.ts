@@ -23,7 +23,7 @@ import { addAppNames } from "../state/app-names.ts";
 /** Why the stream is an orphan; null if it is not. `gitRepos` has the stream's GitRepo, or the members of its group. */
 export function findOrphanReason(state: CoreState, stream: StreamState, gitRepos: readonly GitRepoRecord[]): OrphanReason | null {
   const { identity } = stream;
-  if (gitRepos.length === 0 && isGroupStream(identity) && haveMembersLeft(state, stream)) return "unreported";
+  if (gitRepos.length === 0 && isGroupStream(identity) && mayMembersExistElsewhere(state, stream)) return "unreported";
   if (gitRepos.length === 0 && hasMovedToOtherShard(state.handover, stream)) return "moved";
   if (isCleanupStream(identity)) return "unreported";
   if (gitRepos.length === 0) return "removed";
@@ -33,6 +33,7 @@ export function findOrphanReason(state: CoreState, stream: StreamState, gitRepos
   });
   if (attached.length === 0) return isInvalid(state, identity, gitRepos) ? "muted" : "unreported";
   if (!attached.every(({ rule, gitRepo }) => isMutedFor(rule, gitRepo))) return null;
+  // A GitRepo's suspension does not mute a final rule, so such a rule is muted by its Notification.
   return attached.every(({ rule, gitRepo }) => gitRepo.suspended && !rule.isFinal) ? "suspended" : "muted";
 }
 
@@ -51,7 +52,7 @@ function findStreamRule(state: CoreState, { identity, destinationType }: StreamS
 }
 
 /** True if the members of an empty group may still exist: on another branch, in another repository, or in another shard. */
-function haveMembersLeft(
+function mayMembersExistElsewhere(
   { gitRepos, inventory, handover }: CoreState,
   { identity, repo, memberUids, shownBy }: StreamState,
 ): boolean {
@@ -63,6 +64,7 @@ function haveMembersLeft(
   return gitRepos.findByRepository(repository).some(isSibling) || [...handover.elsewhere.values()].some(isSibling);
 }
 
+/** True if the rule reports the subject of a stream. Every rule has a stream for rollouts, whose subject is "". */
 export function subscribesToSubject(rule: Rule, subject: string): boolean {
   if (subject === "") return true;
   if (isFollowedSubject(subject)) return shouldFollowSubject(rule, subject);

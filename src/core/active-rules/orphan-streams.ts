@@ -75,7 +75,9 @@ function checkStream(
   now: number,
 ): void {
   if (isAlertCleanupStream(stream.identity)) return restoreCleanupRule(state, stream);
+  // A cluster's stream has no GitRepo. A GitRepo that has come from another shard is checked once it is taken over.
   if (isClusterStream(stream.identity) || state.handover.arrivals.has(stream.gitRepoUid)) return;
+  // A HelmOp that cannot be read is not known to be deleted.
   if (!state.canReadHelmOps && getHelmOpName(stream.identity.gitRepoName) !== null) return;
   const reason = findOrphanReason(state, stream, gitRepos);
   if (reason === null) return resumeIfRecreated(state, stream, now);
@@ -103,6 +105,7 @@ export function orphanEmptyTarget(state: CoreState, emptyTarget: EmptyTarget, no
   for (const stream of listStreamsByName(state.delivery, `${gitRepo.namespace}/${gitRepo.name}`)) {
     const { identity } = stream;
     if (!isRuleForStream(rule, identity) || !isAboutRollouts(identity) || !subscribesToSubject(rule, identity.subject)) continue;
+    // The stream of a preview or a source is skipped if the namespace has no grant for the stream's repository.
     if (isFollowedSubject(identity.subject) && !state.repositoryPolicy({ ...gitRepo, repo: stream.repo })) continue;
     // Only marks, comment rows and histories could wrongly show "removed". Other streams must still send their queue.
     const { marksCommits, keepsRow, keepsRollouts = false } = getDestinationTraits(rule.config.type);
@@ -124,11 +127,12 @@ interface EmptyTarget {
 
 /**
  * True if the unnamed target is empty because its clusters moved to new targets. Nothing was removed from a cluster then, so the
- * stream ends as if its target had been deleted from the Notification. After a restart the previous targets are unknown. Lost
- * objects then show that a cluster has really left.
+ * stream ends as if its target had been deleted from the Notification. After a restart the previous targets are unknown
+ * (`previous` is null). The clusters then count as moved unless one of the GitRepo's objects has vanished.
  */
 function wasRepartitioned({ orphanedFor, rule: previous }: StreamState, { rule, hasLostObjects }: EmptyTarget): boolean {
   if (rule.target !== "" || orphanedFor === "vacant") return false;
+  // An orphan keeps the reason that it already has.
   if (orphanedFor === "unreported") return true;
   return previous === null ? !hasLostObjects : previous.targets.key !== rule.targets.key;
 }

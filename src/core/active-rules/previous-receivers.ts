@@ -69,14 +69,18 @@ export function resolvePreviousAlerts(state: CoreState, effects: readonly CoreEf
 export function backfillAlertedReceivers({ delivery }: CoreState, now: number): void {
   for (const stream of delivery.streams.values()) {
     const { rule, identity, alerted, hasOpenFailure, acknowledged, queue, sequence } = stream;
+    // The failure was sent, and no resolve is queued. A rule with `isPrevious` no longer describes the current receiver.
     const isOpen = sequence > 0 && queue.length === 0 && (hasOpenFailure || acknowledged?.event === "ClusterOffline");
     if (!isOpen || rule === null || rule.isPrevious === true) continue;
     const current = buildAlertedReceiver(rule, identity);
-    const isIncomplete = (it: AlertedReceiver) =>
-      (it.pager ?? it.isMessageOnly ?? it.target) === undefined && isSameValue(it.overrides, current.overrides);
-    if (alerted !== undefined && (current.pager === undefined || !alerted.some(isIncomplete))) continue;
-    const complete = alerted?.filter((it) => !isIncomplete(it));
-    clearAlertedReceivers(stream, complete);
+    const hasOnlyOverrides = (it: AlertedReceiver) => (it.pager ?? it.isMessageOnly ?? it.target) === undefined;
+    const isIncomplete = (it: AlertedReceiver) => hasOnlyOverrides(it) && isSameValue(it.overrides, current.overrides);
+    // A stream without a record always gets one. An existing record is replaced only if that adds the fields of a pager.
+    const isUnrecorded = alerted === undefined;
+    const needsRecord = isUnrecorded || (current.pager !== undefined && alerted.some(isIncomplete));
+    if (!needsRecord) continue;
+    const kept = alerted?.filter((it) => !isIncomplete(it));
+    clearAlertedReceivers(stream, kept); // Removes all but `kept`.
     recordReceiver(delivery, { stream, rule }, now);
   }
 }
@@ -98,25 +102,30 @@ function recordReceiver(delivery: DeliveryState, { stream, rule, secretsHash }: 
   markUnsaved(delivery, stream, { isUrgent: false, now });
 }
 
-/** The current receiver stays in `alerted` until it has received the resolve, because it can be replaced before a retry. */
-function copyResolves(state: CoreState, part: HeadMessage, now: number): void {
-  const { stream, rule } = part;
-  const currentLevels = getReceiverLevelsKey(buildAlertedReceiver(rule, stream.identity));
+/**
+ * Queues copies of the resolves for each previous receiver, and removes that receiver from `alerted`. The current receiver stays
+ * there until it has received the resolve, because it can be replaced before a retry. So does one whose rule cannot be rebuilt.
+ */
+function copyResolves(state: CoreState, head: HeadMessage, now: number): void {
+  const { stream, rule } = head;
+  const currentOverridesKey = getReceiverLevelsKey(buildAlertedReceiver(rule, stream.identity));
   const kept: AlertedReceiver[] = [];
   const served: Rule[] = [];
   for (const receiver of stream.alerted ?? []) {
-    // The same Notifications configure both receivers, so any difference comes from an edit.
-    const isEdited = getReceiverLevelsKey(receiver) === currentLevels;
-    const previous = isEdited && receiver.isMessageOnly === true ? rule : rebuildPreviousRule(state, stream, receiver);
+    // If the same overrides configure both receivers, they can differ only because one of those Notifications was edited.
+    const hasSameOverrides = getReceiverLevelsKey(receiver) === currentOverridesKey;
+    // A chat has no alert to resolve. After an edit, nothing is sent to its previous address.
+    const countsAsCurrent = hasSameOverrides && receiver.isMessageOnly === true;
+    const previous = countsAsCurrent ? rule : rebuildPreviousRule(state, stream, receiver);
     if (previous === undefined || isSameReceiver(previous.config, rule.config)) kept.push(receiver);
     else if (!served.some((it) => isSameReceiver(it.config, previous.config))) {
       served.push(previous);
-      // A hash is never "", so unknown values count as changed.
-      const secretsHash = isEdited && hasMovedSecret(previous, rule) ? (receiver.secretsHash ?? "") : undefined;
-      enqueueCopies(state.delivery, { ...part, rule: { ...previous, secretsHash }, receiver }, now);
+      // With a `secretsHash`, the copy is sent only if the Secret's values still have that hash. "" never matches.
+      const secretsHash = hasSameOverrides && hasMovedSecret(previous, rule) ? (receiver.secretsHash ?? "") : undefined;
+      enqueueCopies(state.delivery, { ...head, rule: { ...previous, secretsHash }, receiver }, now);
     }
   }
-  clearAlertedReceivers(stream, kept);
+  clearAlertedReceivers(stream, kept); // Removes all but `kept`.
 }
 
 /** True if the destination has a new URL but the same Secret, which may now hold the new receiver's token. */
@@ -133,9 +142,12 @@ interface ResolveCopy extends HeadMessage {
 
 function enqueueCopies(state: DeliveryState, copy: ResolveCopy, now: number): void {
   const { stream, rule, receiver } = copy;
+  // The resolves at the head of the queue are copied. An alert has one for its first page, and one for each escalation.
+  const resolvesOfAlertMax = 1 + escalationsMax;
   const firstOther = stream.queue.findIndex((it) => !isResolveMessage(it));
-  for (const resolve of stream.queue.slice(0, firstOther === -1 ? 1 + escalationsMax : firstOther)) {
-    // A chat gets every resolve. A pager that the chat has replaced still waits for the last member of a shared alert.
+  for (const resolve of stream.queue.slice(0, firstOther === -1 ? resolvesOfAlertMax : firstOther)) {
+    // Several streams can share one alert at a pager. While another stream (the successor) still has the alert open, the pager
+    // gets no copy: the successor takes over the receiver, and resolves the alert later.
     const successor = isPager(rule.config) ? findAlertSuccessor(state, { stream, message: resolve }) : undefined;
     const event = selectResolveEvent(rule, resolve);
     if (successor !== undefined) transferReceivers(state, { receivers: [receiver], successor }, now);

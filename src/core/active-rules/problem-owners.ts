@@ -72,14 +72,15 @@ type ShownStream = Pick<StreamState, "identity" | "rule" | "conditionError">;
  * (`inheritsNoSecret`), or if its `when` has failed. Any other error text can quote the platform's receiver.
  */
 export function listShowingNotifications({ identity, rule, conditionError }: ShownStream): readonly NotificationIdentity[] {
+  // A rule has `levels` only if an override applies to it.
   if (rule?.levels === undefined) return [identity.notification];
   const author = getRuleAuthor(rule);
   const overrides = rule.levels.filter((it) => it.notification.kind === "Notification" && it.notification !== author);
-  const filtering = overrides.findLast((it) => conditionError !== "" && it.configured?.when !== undefined);
-  const changing = filtering ?? overrides.findLast((it) => it.configured !== undefined);
+  const withFailedFilter = overrides.findLast((it) => conditionError !== "" && it.configured?.when !== undefined);
+  const changing = withFailedFilter ?? overrides.findLast((it) => it.configured !== undefined);
   if (changing === undefined) return [author];
   if (author.kind === "Notification" || isPlatformNamespace(identity.gitRepoNamespace)) return [author, changing.notification];
-  return [rule.inheritsNoSecret === true || filtering !== undefined ? changing.notification : author];
+  return [rule.inheritsNoSecret === true || withFailedFilter !== undefined ? changing.notification : author];
 }
 
 /** The Notifications whose statuses count a stream: those that show its errors, and each override that applies to it. */

@@ -18,15 +18,16 @@ export function splitHistoriesByStage(state: CoreState, view: GitRepoView, rules
 
 function splitByStage(state: CoreState, view: GitRepoView, rule: Rule): readonly Rule[] {
   const resolver = getStageResolver(state, view, rule.targets);
+  // The GitRepo's label, name or paths already give all its bundles one stage.
   if (resolver.isNamed) return [rule];
-  const kept = listHistoryTargets(state, view.gitRepo, rule);
-  const stages = [...resolver.clusterStages, ...findEmptiedStages(kept, resolver)].sort(compareStageNames);
+  const existing = listHistoryTargets(state, view.gitRepo, rule);
+  const stages = [...resolver.clusterStages, ...findEmptiedStages(existing, resolver)].sort(compareStageNames);
 
   // An existing unsplit history continues as long as all its clusters have the same stage.
   const hasOneStage = resolver.onlyStage !== undefined && stages.length === 1 && rule.targets.targets.length === 1;
-  if (hasOneStage && kept.includes("")) return [rule];
+  if (hasOneStage && existing.includes("")) return [rule];
   // A new GitRepo has no clusters yet. If they may have stages, an unsplit history would end right after it began.
-  const isNew = kept.length === 0 && view.bundleDeployments.size === 0;
+  const isNew = existing.length === 0 && view.bundleDeployments.size === 0;
   const awaitsStages = isNew && [...resolver.listNamespaceStages()].some((it) => it !== "");
   if (stages.length === 0 && !awaitsStages) return [rule];
 
@@ -35,9 +36,9 @@ function splitByStage(state: CoreState, view: GitRepoView, rule: Rule): readonly
   return names.map((target) => ({ ...rule, target, targets }));
 }
 
-/** The kept stages that have lost their last BundleDeployment. Each must still get its removal, or the failure that caused it. */
-function findEmptiedStages(kept: readonly string[], resolver: StageResolver): readonly string[] {
-  return kept.filter((it) => it !== "" && !resolver.clusterStages.includes(it) && resolver.listNamespaceStages().has(it));
+/** The stages with a history but no BundleDeployment. Each history must still get the removal, or the failure that caused it. */
+function findEmptiedStages(existing: readonly string[], resolver: StageResolver): readonly string[] {
+  return existing.filter((it) => it !== "" && !resolver.clusterStages.includes(it) && resolver.listNamespaceStages().has(it));
 }
 
 /** The stages for which the rule's destination currently keeps a history of the GitRepo. "" stands for an unsplit history. */
@@ -55,6 +56,7 @@ function listHistoryTargets({ delivery }: CoreState, { namespace, name }: GitRep
  * end.
  */
 export function recordStageHistories(state: CoreState, gitRepo: GitRepoRecord, rules: readonly Rule[]): void {
+  // Only the targets that `splitByStage` has derived have `configured`.
   const stageRules = rules.filter((it) => it.targets.configured !== undefined);
   const stages = stageRules.map((it) => `${it.target}\n`).join("");
   if (stages === (state.historyStages.get(gitRepo.uid) ?? "")) return;

@@ -17,6 +17,7 @@ import { getFamilyName } from "../notification/resolving/chains.ts";
  */
 export function createStageWarningFinder(state: CoreState): (own: Notification) => readonly Problem[] {
   const gitRepos = [...state.inventory.gitRepos()];
+  // A ClusterNotification has the namespace "", so "/NAME" finds its GitRepos in all namespaces.
   const findReported = createIndex((gitRepo: GitRepoRecord) => {
     const { rules } = state.notifications.resolution.getRules(gitRepo);
     return rules.flatMap(({ notification: { name } }) => [`/${name}`, `${gitRepo.namespace}/${name}`]);
@@ -41,6 +42,7 @@ function collectKnownStages(state: CoreState, own: Notification, gitRepos: reado
   return {
     stages: listDistinctStages(found.flatMap((it) => it.stages)),
     isComplete: state.gitReposElsewhere.size === 0,
+    // A well-known word such as "prod" reveals nothing about a tenant.
     mayDisclose: (it) => visible.has(it) || getBaseStage(it) === it.toLowerCase(),
   };
 }

@@ -86,9 +86,11 @@ function findWait(state: CoreState, stream: StreamState, now: number): Wait | nu
   if (rule === null || !canStreamFail(stream)) return null;
   const [message] = stream.queue;
   if (message !== undefined) return describeSendWait(state, { stream, rule }, message.createdMs);
+  // Other destinations send without the git history after `maxHold`.
   const maxWaitMs = isOnHost(rule.config) ? Infinity : rule.timing.maxHoldMs;
   // A destination on a git host reports to the pull requests themselves, so a wait for the list of pull requests counts too.
   const sinceMs = Math.min(awaitsGitSinceMs, isOnHost(rule.config) ? awaitsDetailsSinceMs : Infinity);
+  // `sinceMs` is Infinity if the stream does not wait for the git host.
   if (sinceMs <= now && now < sinceMs + maxWaitMs) {
     const error = getGitError(state, stream);
     const host = isOnHost(rule.config) ? getHostTitle(rule.account) : "the git host";

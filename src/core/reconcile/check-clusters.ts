@@ -25,13 +25,15 @@ interface ClusterChange {
 export function recordClusterChange(state: CoreState, { before, change, isRoutine }: ClusterChange, now: number): void {
   const { clusterWatch } = state;
   if (!isRoutine || clusterWatch.late.has(before?.uid ?? "")) scheduleClusterCheck(state);
+  // Only the shard with the empty name checks clusters.
   if (before?.kind !== "Cluster" || state.delivery.shard !== "") return;
   const current = state.inventory.cluster(before.namespace, before.name) ?? before;
   const after =
     change.kind === "put" && change.record.kind === "Cluster" ? mergeEarlierCheckins(change.record, current) : undefined;
   if (after === undefined || after.lastSeenMs < current.lastSeenMs) clusterWatch.checkinSeenMs.delete(before.uid);
   else if (after.lastSeenMs > current.lastSeenMs) clusterWatch.checkinSeenMs.set(before.uid, now);
-  if (state.isSynced && isRegistered(before) && !(after && isRegistered(after)))
+  const hasDeletionBegun = isRegistered(before) && !(after && isRegistered(after));
+  if (state.isSynced && hasDeletionBegun)
     clusterWatch.departures.push({ cluster: before, apps: createClusterAppFinder(state, now)(before) });
 }
 
@@ -67,11 +69,13 @@ function buildClusterSeries(state: CoreState, statuses: readonly ClusterLiveness
   const allowed = findAllowedOffline(state, { statuses }, now);
   const offline = statuses.filter((it) => it.state === "offline" && !allowed.has(it));
   const outages = new Map<ClusterLiveness, number>();
+  // Clusters whose last check-ins are close together form one outage, which is dated by the earliest of them.
   let outageMs = -Infinity;
   for (const it of offline.toSorted((one, other) => one.lastCheckinMs - other.lastCheckinMs)) {
     if (it.lastCheckinMs > outageMs + getOutageWindowMs(it.cluster)) outageMs = it.lastCheckinMs;
     outages.set(it, outageMs);
   }
+  // It is unknown whether an unproven or redeployed cluster is offline, so it gets no series.
   return statuses
     .filter((it) => it.state !== "unproven" && it.state !== "redeployed")
     .map((it) => ({ cluster: it.cluster, stage: getClusterStage(state, it.cluster), outageMs: outages.get(it) }));

@@ -15,6 +15,7 @@ const resultsByRule = new WeakMap<Rule, WeakMap<Stage, boolean>>();
  * predicate, because they have a record for each stage.
  */
 export function createStageFilter(rule: Rule, stages: readonly Stage[]): ((stage: Stage) => boolean) | undefined {
+  // A group and a history also count the clusters of all stages.
   if (stages.length < 2 || !filterReadsStage(rule) || hasOnlyAppEvents(rule) || isGroupingRule(rule) || isHistoryRule(rule))
     return undefined;
   const cached = resultsByRule.get(rule) ?? new WeakMap<Stage, boolean>();

@@ -102,6 +102,7 @@ export function decideGitRepo(state: CoreState, uid: string, now: number): CoreE
   }
   wakeAtMs = Math.min(wakeAtMs, updateMutedAlerts(state, { gitRepo, rules, muted, evaluator }, now));
   state.workloads?.sweep(uid, now);
+  // If no stream above has taken the memory, the stream of the first group stores it.
   const members = grouped.map((it, index) => ({ ...it, memory: index === 0 ? memoryToStore : "" }));
   updateGroupMember(state, gitRepo, members);
   const events = reportOtherEvents(state, { view, memory, rules, evaluator }, now);

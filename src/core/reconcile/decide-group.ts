@@ -53,12 +53,14 @@ function reconcileGroupStream(
   const rollout = combineRollouts({ group, members: evaluated.map((it) => it.rollout) }, (base, head) =>
     graph.relation(base, head),
   );
+  // Without a rollout, it is not known yet which member has the newest commit.
   if (rollout === null) return { wakeAtMs: Infinity, effects: withdrawGroupMessages(state, { ...first, group }, now) };
   const memory = serializeMemberMemories(evaluated, now);
   const existing = findGroupStream(state, { ...first, group });
   const relation =
     existing === undefined ? "same" : compareToAbandonedCommit(existing, { members, commit: rollout.key.commit }, graph);
   if (relation === "unknownYet") return { wakeAtMs: Infinity, effects: withdrawGroupMessages(state, { ...first, group }, now) };
+  // The members that showed the previous commit are gone, and the remaining ones show an older commit.
   const isDeserted = relation === "behind";
   const { effects, isReportDue, wakeAtMs } = reportGroup(state, { rule, rollout, memory, graph, isDeserted }, now);
   state.isReportDue ||= isReportDue;
@@ -79,8 +81,8 @@ function compareToAbandonedCommit(
   { members, commit }: { members: GroupWithMembers["members"]; commit: string },
   graph: CommitGraph,
 ): RelationOrUnknown {
-  const isDeserted = shownBy.uids.length > 0 && shownBy.uids.every((uid) => !members.has(uid));
-  return isDeserted ? graph.relation(shownBy.commit, commit) : "same";
+  const areAllGone = shownBy.uids.length > 0 && shownBy.uids.every((uid) => !members.has(uid));
+  return areAllGone ? graph.relation(shownBy.commit, commit) : "same";
 }
 
 /** The members that show the commit now or showed it before. */

@@ -64,6 +64,7 @@ function findManualDeletions({ view, memory }: TrackedGitRepo, lost: LostObjects
   if (lost.bundles.length === 0 || getHelmOpName(gitRepo.name) !== null) return [];
   const isSameAttempt = memory.key?.commit === gitRepo.commit && memory.key.generation === gitRepo.generation;
   if (!isSameAttempt || [...jobs.values()].some((it) => it.outcome === "unfinished")) return [];
+  // When the Job succeeded or failed; Infinity if it has done neither, so that no deletion counts as manual.
   const jobEndedMs = Math.min(memory.appliedMs, memory.waits.get("JobFailed") ?? Infinity);
   const all = [...lost.deployments.map((it) => it.deployment), ...bundleDeployments.values()];
   const byBundle = Map.groupBy(all, (it) => it.bundleName);

@@ -128,6 +128,7 @@ export class GitRepoEvaluator {
     const hasOneStageTarget = configured?.targets.length === 1 && targets.targets.length === 2;
     if (hasOneStageTarget && resolver.onlyStage === target)
       return this.#getEvaluation({ ...request, targets: configured, target: "" }, resolver);
+    // Requests that count the same stages of a target share one evaluation.
     const counted = isCounted && [target, ...resolver.listForTarget(target).map((it) => (isCounted(it) ? it.name : uncounted))];
     const key = counted === undefined ? targets.key : [targets.key, ...counted].join("\n");
     const evaluations =
@@ -168,6 +169,7 @@ export class GitRepoEvaluator {
       { repository: parseRepository(repo), branch },
       { now, notBeforeMs },
     );
+    // The host has not responded yet. With a head, the memory changes, so the clusters are evaluated again without the caches.
     if (head === null) return evaluations;
     recordBranchHead(memory, head);
     this.#sharedCaches.clear();

@@ -45,17 +45,20 @@ export function computeOccupancy(state: CoreState, inputs: OccupancyInputs, now:
   const untilMs = state.losses.relabelledMs + leavingClusterMs;
   if (now < untilMs && opensUnnamedTarget(inputs, findStream(""))) return { kind: "unsettled", untilMs };
   if (clusters.total > 0 || !hasSeveralTargets(rule.targets)) return { kind: "occupied", rollout, eachCluster: listClusters };
+  // From here on, the target is one of several and has no cluster.
   const hasFailureEmptied = (name: string) => phase === "failed" && hasLostBundles(name, findStream(name), partition);
   if (hasFailureEmptied(target)) return markFailedOn(findLostClusters(target, partition), rollout);
   const reasons = phase === "failed" ? [] : waitingFor.filter(({ code }) => code !== "NoTargets");
+  // A "proof" only confirms what already runs. Any other reason means that Fleet may still create a BundleDeployment.
   if (reasons.some(({ code }) => reasonCodes[code].work !== "proof")) return { kind: "unsettled" };
-  // The histories of its previous stages show that the GitRepo has left them.
+  // If relabelled clusters have dropped the GitRepo, the histories of its previous stages show that. It needs no unnamed one.
   const isShownAsRemoved = isHistoryRule(rule) && phase !== "failed" && partition.memory.absences.untargeted.length > 0;
   const isNowhere = partition.view.bundleDeployments.size === 0 && !rule.targets.targets.some((it) => hasFailureEmptied(it.name));
   if (target === "" && isNowhere && !isShownAsRemoved) return { kind: "occupied", rollout, eachCluster: listClusters };
   if (phase === "failed" || !hasUnreportedRemoval(findStream(target), inputs)) return { kind: "vacant" };
   // Until the commit is confirmed, its Job may have cloned the next one.
   if (reasons.length > 0) return { kind: "unsettled" };
+  // The removal is reported as a success on 0 clusters.
   return { kind: "occupied", rollout: { ...rollout, phase: "ready", confirming: false, waitingFor: [] } };
 }
 
@@ -79,7 +82,9 @@ function hasLostBundles(target: string, stream: StreamState | undefined, partiti
   const { view, memory, matchTarget } = partition;
   if (stream !== undefined && stream.orphanedFor !== "") return false;
   if (findLostClusters(target, partition).length > 0) return true;
-  if (stream === undefined || !(memory.isChangedEverywhere || view.bundles.size === 0)) return false;
+  // No removal is recorded for the target. One is assumed if a restart has lost the clusters, or if no Bundle is left.
+  const mayHaveRemovedAnywhere = memory.isChangedEverywhere || view.bundles.size === 0;
+  if (stream === undefined || !mayHaveRemovedAnywhere) return false;
   return [...view.clusters()].some(
     (it) => matchTarget({ clusterNamespace: it.namespace, clusterName: it.name, bundleName: "" })?.target === target,
   );
@@ -102,14 +107,17 @@ function markFailedOn(lost: readonly ClusterRecord[], rollout: Rollout): Occupan
 /** True if a commit has emptied the target and the stream has not reported that yet, even if other commits have come since. */
 function hasUnreportedRemoval(stream: StreamState | undefined, { rule, partition, rollout }: OccupancyInputs): boolean {
   const { keepsRow, keepsRollouts = false } = getDestinationTraits(rule.config.type);
+  // A stream that is missing or an orphan reports nothing.
   if (stream?.orphanedFor !== "") return false;
   if (hasOnlyAppEvents(rule)) {
     const hasApps = [...(stream.apps?.records.values() ?? [])].some((it) => it.isGone !== true);
     return hasApps && hasLostBundles(rollout.target, stream, partition);
   }
   if (!keepsRow && !keepsRollouts) return false;
-  const { runs, lastRun, commits } = stream.journal;
-  const isRemovalRecorded = runs !== "" && lastRun?.bundles?.length === 0;
-  if (!isRemovalRecorded) return runs !== rollout.key.commit && hasLostBundles(rollout.target, stream, partition);
-  return stream.queue.length > 0 || stream.ledger.commit !== runs || !commits.slice(-1).every(isDeliveredOrSkipped);
+  const { runs: runningCommit, lastRun, commits } = stream.journal;
+  // The journal records a removal as a commit that runs without any bundle.
+  const isRemovalRecorded = runningCommit !== "" && lastRun?.bundles?.length === 0;
+  if (!isRemovalRecorded) return runningCommit !== rollout.key.commit && hasLostBundles(rollout.target, stream, partition);
+  // The removal is reported once the queue is empty, the ledger has reached its commit, and the last commit is delivered.
+  return stream.queue.length > 0 || stream.ledger.commit !== runningCommit || !commits.slice(-1).every(isDeliveredOrSkipped);
 }

@@ -16,7 +16,8 @@ import { type UntargetedBundle, untargetedKeptMs } from "../verdict/tracking/abs
 import { type RolloutMemory, recordAbsences } from "../verdict/tracking/memory.ts";
 
 // A BundleDeployment is untargeted if it is deleted after its cluster's labels or groups have changed, while its Bundle is
-// unchanged.
+// unchanged. For example, a cluster loses the label `env: prod`, and Fleet uninstalls the apps that select it. In this file, a
+// **loss** is the deletion of a BundleDeployment.
 
 /** A loss is re-evaluated for this long, because the watch of Bundles can lag. */
 const recheckMs = 5_000;
@@ -57,8 +58,9 @@ export function updateUntargeted(state: CoreState, tracked: TrackedGitRepo, now:
   const untargeted = [...all.values()].map(createLossAnnotator(state, view)).flatMap((it): UntargetedBundle | [] => {
     if (!timer.hasPassed(it.sinceMs + confirmedMs)) return it;
     const cluster = view.getCluster(it);
-    const isOver = cluster === null || cluster.deleting === true || !memory.bundlesByName.has(it.bundleName);
-    if (isOver || it.former === undefined || timer.hasPassed(it.sinceMs + untargetedKeptMs)) return [];
+    const isClusterOrBundleGone = cluster === null || cluster.deleting === true || !memory.bundlesByName.has(it.bundleName);
+    const wasRelabelled = it.former !== undefined;
+    if (isClusterOrBundleGone || !wasRelabelled || timer.hasPassed(it.sinceMs + untargetedKeptMs)) return [];
     if (it.isConfirmed === true) return it;
     return hasAppFromElsewhere(it) ? [] : { ...it, isConfirmed: true };
   });
@@ -75,6 +77,7 @@ function getDeploymentKey(location: DeploymentLocation): string {
 function hasBundleChanged({ deployment, ms }: LostDeployment, memory: RolloutMemory): boolean {
   const bundle = memory.bundlesByName.get(deployment.bundleName);
   if (bundle === undefined || bundle.isTombstone === true) return true;
+  // The Bundle counts as changed unless it has been healthy since before the loss. `okMs` is Infinity while it is not healthy.
   return (memory.bundles.get(bundle.uid)?.health.okMs ?? Infinity) >= ms - limits.watchLagMs;
 }
 

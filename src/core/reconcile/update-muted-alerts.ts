@@ -25,9 +25,12 @@ export function updateMutedAlerts(state: CoreState, { gitRepo, rules, muted, eva
   let wakeAtMs = Infinity;
   for (const stream of listStreamsByName(state.delivery, `${gitRepo.namespace}/${gitRepo.name}`)) {
     const { identity } = stream;
-    if (!isAppStream(identity) || !hasPaged(stream) || rules.some((it) => isRuleForStream(it, identity))) continue;
+    if (!isAppStream(identity) || !hasPaged(stream)) continue;
+    const hasActiveRule = rules.some((it) => isRuleForStream(it, identity));
+    if (hasActiveRule) continue;
     const rule = muted.find((it) => isRuleForStream(it, identity)) ?? findResolveRule(state, stream);
     if (rule === undefined || !isPager(rule.config)) continue;
+    // The rule of a deleted Notification counts as suspended (`rebuildPreviousRule`).
     if (!rule.suspended && !muted.includes(rule)) continue;
     const { rollout } = evaluator.evaluate({ targets: rule.targets, target: rule.target, readsWorkloads: false });
     wakeAtMs = Math.min(wakeAtMs, resolveMutedAlerts(state.delivery, { stream, rule, rollout }, now));

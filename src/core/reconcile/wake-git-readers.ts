@@ -20,6 +20,7 @@ export function handlePush(
   // The GitHub App receives pushes of all its repositories. Skip unused ones: a GitRepo that is added later queries GitHub
   // instead.
   if (namespaces.length === 0) return;
+  // "" selects the shared cache.
   for (const git of new Set(["", ...namespaces].map((it) => state.gitCaches.get(it)))) git.addCommits(repository, commits);
   requeueRepository(state, { repository });
 }

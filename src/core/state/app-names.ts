@@ -62,6 +62,7 @@ function isCurrent({ input, deploymentCount }: CachedAppNames, view: GitRepoView
     hasSameNameInputs(gitRepo, view.gitRepo) &&
     hasSeveralApps(input) === hasSeveralApps({ ...history, bundles }) &&
     isSameValue(input.cutFolders, history.cutFolders) &&
+    // The count is undefined if no name depends on the clusters.
     (deploymentCount ?? view.bundleDeployments.size) === view.bundleDeployments.size &&
     bundles.length === listLiveBundles(view).length &&
     bundles.every(isUnchanged)

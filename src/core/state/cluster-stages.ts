@@ -56,6 +56,7 @@ export class ClusterStages {
 
   /** The cluster's stage for a bundle that has these targets. `own` is its stage without them. */
   getForBundle(own: ClusterStage, subject: ClusterWithGroups, targets: readonly StageTarget[] = []): ClusterStage {
+    // Fleet's targets can change only a stage that is a guess.
     const matching = own.isGuess ? targets.filter((it) => it.stage !== own.name && matchesCluster(it, subject)) : [];
     return matching.length === 0 ? own : this.#intern(applyFleetTargets(own, matching));
   }

@@ -40,6 +40,7 @@ function listFollowedBranches({ gitRepos, delivery }: CoreState, { namespace, re
     const isReported = orphanedFor === "" || orphanedFor === "muted" || orphanedFor === "suspended";
     if (isReported && isGroupStream(identity) && !pinned.has(identity.gitRepoName)) followed.add(identity.gitRepoName);
   }
+  // A group is named REPOSITORY@BRANCH, followed by the shard's suffix.
   const prefix = `${keyPrefix.slice(namespace.length + 1)}@`;
   const suffix = formatShardSuffix(delivery.shard);
   return [...followed]

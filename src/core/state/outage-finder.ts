@@ -59,6 +59,7 @@ function mayHaveTouched(
   const entries = ledgers.flatMap((ledger) => ledger.entries.filter((it) => it.commit === commit));
   // Some streams are stored late. After a restart, their entries may not be matched to bundles yet.
   const matched = filterOrAll(entries, (it) => it.pendingMatch === undefined);
+  // An entry without `bundles` may have changed any bundle.
   return matched.some((it) => mayHaveChanged(it) && it.bundles?.includes(bundle) !== false);
 }
 
@@ -83,6 +84,7 @@ function getGitRepoOutages(state: CoreState, uid: string, now: number): GitRepoO
 function collectOutages({ deployments, bundlesByName, trackedMs }: RolloutMemory): GitRepoOutages {
   const all = [...deployments.values()].flatMap((it) => {
     const sinceMs = getDownSinceMs(it, trackedMs);
+    // The content does not count as new if it has been healthy, ran before this rollout (""), or has an earlier problem.
     const hasRun = it.hasRun || it.changedBy === "" || it.earlier !== null;
     return sinceMs === Infinity ? [] : { bundle: it.bundleName, cluster: getClusterKey(it), sinceMs, hasRun };
   });

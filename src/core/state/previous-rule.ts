@@ -55,10 +55,11 @@ export function rebuildPreviousRule(state: CoreState, stream: StreamState, recei
   const original = pagingRules.get(receiver) ?? parsePager(state, stream, receiver);
   const rule = original ?? current;
   if (rule === undefined || !isWebhook(rule.config)) return undefined;
-  const family = state.notifications.resolution.levels
+  const namedLevel = state.notifications.resolution.levels
     .listVisibleIn(gitRepoNamespace)
     .find((it) => it.identity.name === notification.name);
-  const suspended = family === undefined || (current?.suspended ?? family.spec.suspend === true);
+  // The rule of a deleted Notification counts as suspended.
+  const suspended = namedLevel === undefined || (current?.suspended ?? namedLevel.spec.suspend === true);
   const { targets, target, timing } = current ?? rule;
   const secretsHash = isAlertCleanupStream(stream.identity) ? receiver.secretsHash : undefined;
   return { ...rule, secretsHash, notification, targets, target, timing, suspended, order: "every", isPrevious: true };
@@ -78,6 +79,7 @@ function applyStoredOverrides(state: CoreState, stream: StreamState, receiver: A
     const selection = index === 0 ? {} : { gitRepos: { names: ["some"] } };
     return parseLevel({ namespace, name }, { overrides: notification.name, ...selection, destinations: [spec] });
   });
+  // A stored override did not parse.
   if (overrides.length < receiver.overrides.length) return undefined;
   const { rules } = resolution.getRulesForLevels([...defaults, ...overrides], toSelectedGitRepo(stream));
   const findRuleForTarget = (target: string) => rules.find((it) => isRuleForStream(it, { ...identity, target }));
@@ -92,6 +94,7 @@ function parsePager({ notifications }: CoreState, stream: StreamState, { pager }
   if (pager === undefined) return undefined;
   const { notification, destination, gitRepoNamespace: namespace } = stream.identity;
   const { kind, name } = notification;
+  // A tenant could have forged the stored fields, so they are never parsed as a ClusterNotification.
   if (kind === "ClusterNotification" && !isPlatformNamespace(namespace)) return undefined;
   const spec = { destinations: [{ ...pager, name: destination }] };
   // A ClusterNotification names the namespace of each Secret, and a Notification or an override does not.

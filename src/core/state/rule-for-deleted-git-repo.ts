@@ -45,10 +45,13 @@ function findCurrentRule({ notifications }: CoreState, identity: StreamIdentity 
   const gitRepo = { namespace, name, labels: labels ?? {}, repo, branch: "", revision: "" };
   const found = findStreamRule(resolution.getRules(gitRepo).rules, identity);
   if (labels !== undefined) return found;
+  // The labels are unknown, so `found` comes only from Notifications that need no label. These members of the family need some.
   const byLabels = resolution.levels
     .listVisibleIn(namespace)
     .filter((it) => getFamilyName(it) === notification.name && selectsWithLabels(it, gitRepo));
   const own = byLabels.filter((it) => getNotificationKey(it.identity) === getNotificationKey(notification));
+  // If no rule was found and only one member needs labels, it must have selected the GitRepo. Otherwise only the stream's own
+  // Notification is known to have selected it.
   const proven = found === undefined && byLabels.length === 1 ? byLabels : own;
   if (proven.length === 0) return found;
   const selecting = new Set([...proven, ...resolution.levels.findSelecting(gitRepo)]);

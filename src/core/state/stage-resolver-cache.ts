@@ -68,6 +68,7 @@ export class StageResolverCache {
   applyChange(uid: string, { before, change }: { before: FleetRecord | undefined; change: RecordChange }): void {
     const after = change.kind === "put" ? change.record : undefined;
     const isProvisional = [...(this.#entries.get(uid)?.bySet.values() ?? [])].some((it) => it.fleetTargets.isProvisional);
+    // Any change may complete a change of Fleet's targets, after which the previous targets no longer count (fleet-targets.ts).
     if (isProvisional || !hasSameStageInputs(before, after)) this.invalidate(uid);
   }
 
@@ -88,6 +89,7 @@ function hasSameStageInputs(before: FleetRecord | undefined, after: FleetRecord 
   // A Job is created and deleted with each commit, and does not affect stages.
   if (before === undefined || after === undefined) return (before ?? after)?.kind === "Job";
   if (before.kind === "Bundle" && after.kind === "Bundle") return isSameValue(before.stageTargets, after.stageTargets);
+  // Of the other kinds, only an edited ClusterGroup can change a stage.
   if (before.kind !== "Cluster" || after.kind !== "Cluster") return after.kind !== "ClusterGroup";
   return before.displayName === after.displayName && isSameValue(before.labels, after.labels);
 }

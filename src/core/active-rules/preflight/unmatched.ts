@@ -51,6 +51,7 @@ function isOnlyForClusters({ spec }: Notification): boolean {
   return lists.length > 0 && lists.every((events) => events?.every(isClusterEvent));
 }
 
+/** True if the Notification's status may mention the objects of this namespace. */
 function mayDisclose({ identity }: Notification, namespace: string): boolean {
   return identity.kind === "Notification" ? namespace === identity.namespace : isPlatformNamespace(namespace);
 }

@@ -7,6 +7,7 @@ import { createIndex, memoize } from "./lookup.ts";
 
 // Only this file decides which Notification overrides which. A **family** is a default with all its overrides, and has the
 // default's name. The default is the ClusterNotification of that name. Where none applies, it is the Notification of that name.
+// A **level** is one Notification of a chain. The default is the highest level, and a lower level overrides those above it.
 
 /** The Notifications that are merged into rules: the default, the workspace's override, and one for some GitRepos. Never empty. */
 export type Chain = readonly Notification[];
@@ -49,6 +50,7 @@ export function listVisibleScopes(namespace: string): readonly string[] {
   return ["*/", `${namespace}/`];
 }
 
+/** Indexes each Notification by name. A default is also under "default", and a workspace's override under its family's name. */
 const findByRole = createIndex<Notification>((it) => {
   const scope = getScopePrefix(it.identity);
   const nameKey = `${scope}name/${it.identity.name}`;

@@ -18,10 +18,12 @@ export function addHostPages(rules: readonly Rule[], { repo, namespace }: Select
     const { hosts, webUrl } = getAccountUrls(account) ?? ownUrls;
     return hosts.has(repository.host) ? { host: getAccountHostName(account), webUrl } : undefined;
   };
-  if (!ownUrls.hosts.has(repository.host) && rules.every((it) => it.account === null)) return rules;
+  const isServerUnknown = !ownUrls.hosts.has(repository.host) && rules.every((it) => it.account === null);
+  if (isServerUnknown) return rules;
   return rules.map((rule) => {
     // A tenant's Notification must not choose where the links of a final destination lead.
     const trusted = rules.filter((it) => rule.isFinal !== true || !isTenantAccount(it.account, namespace));
+    // The rule's account is tried first, then Signalman's own (null), then those of the other rules.
     const pages = [rule, { account: null }, ...trusted].map(getPages).find((it) => it !== undefined);
     return pages === undefined ? rule : { ...rule, pages };
   });

@@ -88,6 +88,7 @@ function findClosedChanges(
   { destinations, enclosing, trust, openedByGrant }: DestinationOverride,
 ): readonly string[] {
   const overridable = upper.overridable ?? (trust === "granted" ? openedByGrant : []);
+  // `overridable` is undefined if a grant opens all fields, and [] if only the `openFields` may be changed.
   if (trust === "platform" || overridable === undefined) return [];
   const inherited = flattenFields({ ...upper, webhook: upper.webhook && applyPreset(upper.webhook) });
   const closed = [...enclosing.flatMap((it) => listDefinedFields(it)), ...destinations.flatMap((it) => [...flattenFields(it)])]

@@ -15,8 +15,8 @@ import { coversNamespace, type SelectedGitRepo } from "./match.ts";
 import { type ExpandedNotification, applyTargetsFrom } from "./targets-from.ts";
 
 /**
- * All Notifications as levels: `targetsFrom` is applied, and a default that was never valid remains as a level without
- * destinations.
+ * All Notifications, prepared for merging as levels (see chains.ts): `targetsFrom` is applied, and a default that was never
+ * valid remains as a level without destinations.
  */
 export class Levels {
   readonly valid: readonly ExpandedNotification[];
@@ -94,6 +94,7 @@ interface StreamScope {
   readonly target: string;
 }
 
+/** True if the level sets `spec.overrides`, or has the name of a valid ClusterNotification that covers its namespace. */
 function isOverride(level: Notification, valid: readonly Notification[]): boolean {
   const { name, namespace } = level.identity;
   const isDefault = (it: Notification) => isClusterWide(it) && coversNamespace(it, namespace);

@@ -18,16 +18,17 @@ export function findLostAuth(own: Notification, all: readonly Notification[]): r
   return listSpecDestinations(own.spec).flatMap(({ configured: { name }, target: ownTarget, path }) => {
     const targets = ownTarget === "" ? buildTargetSet(above).targets.map((it) => it.name) : [ownTarget];
     const withoutEntry = ownTarget === "" ? above : withoutTargets;
-    const [lost] = targets.flatMap((target) => {
+    const [field] = targets.flatMap((target) => {
       const key = { target, destination: name };
       const [before, after] = [withoutEntry, [...above, own.spec]].map((it) => describeAuth(getMergedDestination(it, key)));
+      // If `field` differs, the entry has changed the type of the destination, and no credentials could apply.
       return before?.hasAuth && after?.field === before.field && !after.hasAuth ? after.field : [];
     });
-    if (lost === undefined || finalNames.has(name)) return [];
+    if (field === undefined || finalNames.has(name)) return [];
     const message =
-      `Destination "${name}" does not inherit ${lost}.auth, because this entry changes the request that the credentials were ` +
-      `configured for. If the receiver requires them, set ${lost}.auth here too.`;
-    return [{ code: "AuthNotInherited", path: [...path, lost], message }];
+      `Destination "${name}" does not inherit ${field}.auth, because this entry changes the request that the credentials were ` +
+      `configured for. If the receiver requires them, set ${field}.auth here too.`;
+    return [{ code: "AuthNotInherited", path: [...path, field], message }];
   });
 }
 

@@ -30,7 +30,9 @@ export function checkDefaultExists(
   const defaults = visible.filter((it) => !hasOwnName(it));
   const problem = (message: string) => [{ code: "NothingToOverride", path: ["spec", "overrides"], message }];
   const broken = findByName(invalid, [name]).filter((it) => isVisibleIn(namespace, it));
-  if (defaults.some((it) => it.identity.name === name) && broken.every((it) => it.kind === "Notification")) return [];
+  // An invalid ClusterNotification would be the default, even if a valid Notification has the same name.
+  const hasBrokenClusterDefault = broken.some((it) => it.kind !== "Notification");
+  if (defaults.some((it) => it.identity.name === name) && !hasBrokenClusterDefault) return [];
   if (broken.length > 0)
     return problem(`"${name}" is invalid, so this override is not in effect. See the status of that object for the error.`);
   const override = visible.find((it) => it.identity.name === name);

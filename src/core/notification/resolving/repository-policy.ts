@@ -56,6 +56,7 @@ export function createRepositoryPolicy(grants: readonly RepositoryGrant[]): Repo
     matchesRepository: compileGlob(repository.toLowerCase()),
   }));
   return ({ namespace, repo, needsFullGrant = false }) => {
+    // undefined: the caller means any repository. null: the address names no repository (rule 3).
     const repository = repo === undefined ? undefined : parseRepository(repo);
     if (repository === null) return true;
     const own = compiled.filter((it) => it.matchesNamespace(namespace));

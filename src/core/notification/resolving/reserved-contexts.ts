@@ -95,6 +95,7 @@ function hasClaim(owner: string, { namespace, repo }: SelectedGitRepo, { policy,
 function describeOwningGate({ rule, gitRepo, markName }: Writer, { installation, getFinalRules }: Reservations): string {
   if (rule.isFinal) return "";
   const key = getContextKey(installation, markName);
+  // Only a configured name (`namedAt`) is searched for the names of other GitRepos.
   const words = rule.namedAt === undefined ? [] : (key.match(/[a-z0-9.-]+/g) ?? []);
   for (const name of new Set([gitRepo.name, ...words])) {
     const named = { ...gitRepo, name };

@@ -8,7 +8,7 @@ import { listSpecDestinations } from "../schema/list-destinations.ts";
 
 type ChainRuleBuilder = (chain: Chain) => readonly Rule[];
 
-/** The rules of a GitRepo that all members select. An override that has lost keeps only the destinations that it alone adds. */
+/** The rules of a GitRepo that all members select. An override outside the winning chain only adds its new destinations. */
 export function buildFamilyRules(family: Family, buildRules: ChainRuleBuilder): readonly Rule[] {
   const winning = getWinningChain(family);
   const losing = listOverrideChains(family).filter((chain) => chain.some((it) => !winning.includes(it)));
@@ -34,7 +34,7 @@ export interface ClusterReceiver {
   readonly getsAll: boolean;
 }
 
-/** The name of a Notification cannot contain "+". */
+/** Marks the receiver of an override that applies without its default. The name of a Notification cannot contain "+". */
 const aloneSuffix = "+alone";
 
 /**
@@ -61,11 +61,13 @@ export function buildClusterReceivers(
     const subscribed = all.filter((it) => [...it.events].some(isClusterEvent));
     for (const [name, rules] of Map.groupBy(subscribed, (it) => it.destination)) {
       const receivers = byDestination.get(name) ?? [];
+      // An earlier receiver already sends these events to the same address.
       if (rules.every((it) => served.has(getReceiverKey(it)))) continue;
       const hasWorkspaceReceiver = receivers[0]?.override === "";
       if (hasWorkspaceReceiver && !rules.some(wantsOwnClusters)) continue;
       for (const rule of rules) if (!rule.suspended) served.add(getReceiverKey(rule));
       const isOnlyForClusters = rules.every((it) => [...it.events].every(isClusterEvent));
+      // See `ClusterReceiver.getsAll`. An override that applies without its default gets only the clusters of its apps.
       const getsAll = (override === "" && coversAll) || (isOnlyForClusters && !override.endsWith(aloneSuffix));
       receivers.push({ override, rules, isFirst: receivers.length === 0, getsAll });
       byDestination.set(name, receivers);

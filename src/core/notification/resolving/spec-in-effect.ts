@@ -105,6 +105,7 @@ export function selectEffectiveSpecs<Candidates extends SpecCandidates>(
 ): readonly (Candidates & EffectiveSpec)[] {
   const chosen = new Map(all.map((it) => [it, it.current ?? it.previous]));
   const rejections = new Map<Candidates, readonly Problem[]>();
+  // The Notifications that do not parse, and have no earlier spec to fall back on.
   const invalid = all.flatMap((it) => (it.previous === null ? (it.unparsed ?? []) : []));
   const findDependencies = createDependencyFinder(chosen, invalid);
   const edits = all.flatMap((own) =>
@@ -128,6 +129,7 @@ export function selectEffectiveSpecs<Candidates extends SpecCandidates>(
     const choice = { ...own, lastValid: version?.saved ?? null, problems };
     if (problems.length === 0) return { ...choice, notification: version?.notification ?? null };
     const findAbove = (it: Notification) => findLevelsAbove(it, findDependencies(own, it).others);
+    // The current spec is rejected. Its `suspend: true` still applies, unless the Notification is new and exceeds a quota.
     if (version === null && own.current && overQuota.has(own.current.notification)) return { ...choice, notification: null };
     if (version === null) return { ...choice, notification: buildSuspendingOverride(own, findAbove) };
     return { ...choice, notification: applySuspensions(version.notification, own.rawSpec, findAbove(version.notification)) };

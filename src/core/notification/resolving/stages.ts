@@ -35,6 +35,7 @@ export function collectStageSources(chains: readonly Chain[]): StageSources {
       ? [{ targets: buildTargetSet(listSpecs(chain.filter(isClusterWide))), isOfTenant: false }, joined]
       : [joined];
   });
+  // Every set has the unnamed target, which names no stage.
   const lists = all.filter((it) => it.targets.targets.length > 1);
   return { key: JSON.stringify(lists.map((it) => [it.targets.key, it.isOfTenant])), lists };
 }

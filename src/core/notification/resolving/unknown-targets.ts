@@ -26,12 +26,15 @@ export function findUnknownTargets(own: Notification, context: WarningContext): 
   if (compared.length === 0) return [];
   const family = describeFamily(own, context);
   const ownNames = listTargetNames([own], context);
+  // Each list of names is null if some targets cannot be read.
   const joinedNames = ownNames && family.names && [...new Set([...ownNames, ...family.names])];
   const finalNames = getFinalNames(own.spec);
   return compared.flatMap(({ text, line, column, path, destination }) => {
     const isFinal = finalNames.has(destination);
     const names = isFinal ? ownNames : joinedNames;
     if (names === null || names.includes(text)) return [];
+    // In files, a level that adds the target may be missing. No override changes a final destination, and a Notification that
+    // has another member of its family in the files is taken to have its default there.
     const isCertain = context.isComplete || isFinal || (!isClusterWide(own) && family.size > 1);
     const otherKind = isClusterWide(own) ? "Notification" : "ClusterNotification";
     const caveat = isCertain ? "" : `, unless a ${otherKind} "${getFamilyName(own)}" in the cluster adds it`;

@@ -23,7 +23,7 @@ export function findWithheldSecrets(
       const key = { target, destination: destination.name };
       const inheritance = resolveInheritance(specs, key, trust);
       if (final.has(destination.name) || inheritance === null || inheritance.withheld.length === 0) return [];
-      // What the workspace's override has changed is shown there.
+      // If this spec changes no closed field itself, the workspace's override does, and the problem is shown on that override.
       if (resolveInheritance([upper.spec, spec], key, trust)?.closed.length === 0) return [];
       const path = getDestinationPath(spec, key);
       return [{ code: "SecretNotInherited", path, message: formatMessage(inheritance, upper.identity.name) }];
