@@ -32,9 +32,10 @@ export function buildBoardView(
   const { apps: inScope, unlistedCount } = filterByLocation(all, address, present);
   const terms = address.find?.toLowerCase().split(/\s+/);
   const found = terms === undefined ? inScope : inScope.filter((it) => matchesSearch(it, terms));
-  // Search results are never folded, and neither are all apps of a page.
+  // Folded apps come last, in a collapsed group. Nothing is folded in search results, or if no other app would remain.
   const folded = new Set(terms !== undefined || found.every(mayFold) ? [] : found.filter(mayFold));
   const listed = found.filter((it) => !folded.has(it));
+  // 0 means that the app is not deployed, or has not changed in the last 24 hours.
   const changedMs = new Map(listed.map((it) => [it, it.state === "deployed" ? getRecentChangeMs(it, now) : 0]));
   const { onPage, page, pages } = paginate([...sortNewestFirstByState(listed, changedMs), ...folded], address);
 

@@ -37,7 +37,7 @@ export function buildViewForAddress(address: BoardAddress, data: BoardData): Pag
   const { now } = data;
   const shown = buildBundleApps(data.apps);
   if (address.app === undefined) return buildBoardView(shown, address, data);
-  // A commit's status links to its whole GitRepo.
+  // Whole GitRepos are searched too, because a commit's status links to its GitRepo, and not to one bundle.
   const apps = [...shown, ...data.apps];
   const found = findAppsByAddress(address, apps);
   if (found[0] === undefined) return buildAppNotFoundView(address.app, apps);
@@ -78,6 +78,7 @@ function selectStageForCommit(
     const found = findRolloutByAddress(stage.history, address);
     return found === null ? [] : { ...found, stage };
   });
+  // A rollout with `wasFound` was already running when the history began, so it does not count as a change.
   const changed = withCommit.filter((it) => it.rollout !== null && it.rollout.wasFound !== true);
   const best =
     changed.find((it) => it.rollout?.failure !== undefined) ?? changed.find((it) => it.rollout?.deployedMs === undefined);
@@ -98,6 +99,7 @@ function buildAppView(
     const { branch, knownSinceMs } = history;
     const rollouts = listPastRollouts(history);
     const older = rollouts.filter((it) => it.startedMs < fromMs);
+    // The period begins with the last rollout that was deployed before it. If there is none (-1), all older rollouts are sent.
     const ranBefore = older.findIndex(({ deployedMs = Infinity }) => deployedMs < fromMs);
     return {
       ...stage,

@@ -32,6 +32,7 @@ export class ClusterVerdictCache {
       .catch((error: unknown) => ({
         problem: `Cannot show clusters: ${describeClusterError(error, { forbidden })}`,
       }));
+    // The entry does not expire while its request is running.
     const entry = { response, untilMs: Infinity };
     this.#entries.set(key, entry);
     return response.finally(() => {

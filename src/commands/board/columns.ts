@@ -26,6 +26,7 @@ const tablesMax = 4;
 
 /** The column of each stage. The GitRepos `shop-prod` and `pay-prod` share one, and so does the target `production`. */
 export function getStageColumns({ name: app, stages }: AppWithStages): readonly StageColumn[] {
+  // The title of a stage that is named after its GitRepo starts at the stage word: `shop-prod-eu` gives `prod-eu`.
   const titles = stages.map(({ name, target, isCluster }) => {
     const stageWords = splitNameWords(name).filter((it) => !splitNameWords(app).includes(it));
     const word = target === "" && !isCluster ? findStageWord(stageWords) : undefined;
@@ -57,6 +58,7 @@ export function groupIntoTables<App extends AppWithStages>(apps: readonly App[])
   const tables: StageTable<App>[] = [];
   for (const next of [...byColumns.values()].filter((it) => it.columns.length <= columnsMax).sort(longestFirst)) {
     const joined = tables.map((it) => ({ columns: mergeColumns(it.columns, next.columns), apps: [...it.apps, ...next.apps] }));
+    // `mergeColumns` returns no columns if the two tables do not fit together.
     const fitting = joined.find((it) => it.columns.length > 0);
     if (fitting === undefined) tables.push(next);
     else tables[joined.indexOf(fitting)] = fitting;

@@ -32,11 +32,11 @@ export async function evaluateStageClusters(
   const now = clock.now();
   const gitRepo = cluster.gitRepo({ namespace, name }, now);
   const { rules, notes: ruleNotes, stageSources } = await readActiveRules(client, { namespace, name, grants: [] }, signal);
-  // The GitRepo's siblings are not read, so only its history shows that they confirm the stage in its name.
+  // A stage in a GitRepo's name must be confirmed by other GitRepos, which are not read here. The history has that result.
   const naming = { policy: createCommandPolicy([]), stageSources: history.app?.stage === undefined ? stageSources : undefined };
   const live = applyLiveAppNames(gitRepo, cluster, naming);
-  // Another Notification may partition the clusters differently.
   const snapshot = { cluster, live, now, stageSources };
+  // Only rules that write histories count, because another Notification may partition the clusters differently.
   const stageRules = rules
     .filter((it) => getDestinationTraits(it.config.type).keepsRollouts === true)
     .flatMap((it) => splitByClusterStage(it, snapshot))

@@ -34,7 +34,7 @@ export function findAppsByAddress(address: BoardAddress, apps: readonly HistoryA
         [normalizeName(it), normalizeName(`${stage.history.namespace}/${it}`)].includes(wanted),
       ),
   );
-  // A GitRepo of one bundle is in the list twice.
+  // A GitRepo of one bundle is in `apps` twice, as a bundle and as a whole. Only the first match of each history is kept.
   const firstByHistory = new Map(found.toReversed().flatMap((it) => it.stages.map(({ history }) => [history, it] as const)));
   return found.filter((it) => it.stages.some(({ history }) => firstByHistory.get(history) === it));
 }

@@ -34,6 +34,7 @@ export class LiveStatusCache {
   /** Never rejects. */
   async getFleetStatus(): Promise<FleetStatus> {
     const { clock } = this.#options;
+    // Infinity prevents a second request while this one runs. `#fetchFleetStatus` sets the real expiry.
     if (this.#refresh.untilMs <= clock.now()) this.#refresh = { done: this.#fetchFleetStatus(), untilMs: Infinity };
     const cleanup = new AbortController();
     await Promise.race([this.#refresh.done, pause({ clock, ms: refreshWaitMs, signal: cleanup.signal })]).finally(() =>
@@ -66,7 +67,7 @@ export class LiveStatusCache {
       listFleetCounts(client, namespace, signal),
       listCheckins(client, namespace, signal),
     ]);
-    // A user without the permission would otherwise fill the audit log with denied requests.
+    // Empty counts may mean that the user may not list them. Frequent retries would fill the audit log with denied requests.
     const wantedMs = counts.size === 0 ? ttlMs.max : 10 * (clock.now() - readMs);
     this.#refresh.untilMs = clock.now() + Math.min(ttlMs.max, Math.max(ttlMs.min, wantedMs));
     this.#cached = { counts, checkins, readMs };

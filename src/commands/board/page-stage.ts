@@ -14,8 +14,8 @@ export interface PageStage extends AppInStage {
 /** `shown` are the apps of the front page. */
 export function toPageStage(appInStage: AppInStage, shown: readonly HistoryApp[]): PageStage {
   const { history } = appInStage.stage;
-  const isPart = (it: HistoryStage) => it.history === history || it.history.parent === history;
-  const apps = shown.flatMap(({ name, stages }) => stages.filter(isPart).map((stage) => ({ name, stage })));
+  const belongsToStage = (it: HistoryStage) => it.history === history || it.history.parent === history;
+  const apps = shown.flatMap(({ name, stages }) => stages.filter(belongsToStage).map((stage) => ({ name, stage })));
   return { ...appInStage, apps: apps.length > 0 ? apps : [appInStage] };
 }
 

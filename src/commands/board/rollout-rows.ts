@@ -1,7 +1,7 @@
 import { getCauseError, joinCauses } from "../../core/history/queries/cause-parts.ts";
 import type { AppStage, ListedRollout } from "./views.ts";
 
-/** A stage that gets a commit later than this counts as a promotion, which has its own row. */
+/** A rollout that starts at least this long after the first rollout of a row counts as a promotion, and gets its own row. */
 const groupWindowMs = 3_600_000;
 
 type StageRollout = ListedRollout & { readonly name: string };

@@ -9,8 +9,8 @@ import { getShownOutcome } from "../../core/history/queries/past-rollouts.ts";
 import { getObjectName } from "../../core/fleet/helm-op.ts";
 
 /**
- * Statuses link here from every commit, even one that has no rollout of its own. `summaryStages` are the stages that the summary
- * covers.
+ * Builds the page of one commit in one stage. Statuses link here from every commit, even one that has no rollout of its own.
+ * `summaryStages` are the stages that the summary covers.
  */
 export function buildRolloutView(
   pageStage: PageStage,
@@ -30,6 +30,7 @@ export function buildRolloutView(
     };
   }
   const { commit, rollout } = found;
+  // A current commit without a rollout comes before the whole list, so its `older` is the newest rollout.
   const index = rollout === null ? -1 : rollouts.indexOf(rollout);
   // The rollouts are newest first. A rollout runs until the app is removed or a newer rollout is deployed.
   const newer = rollouts[index - 1];
@@ -54,10 +55,10 @@ export function buildRolloutView(
   };
 }
 
-function findRolloutInStage(stage: PageStage, address: BoardAddress): RolloutInStage | [] {
-  const { history } = stage.stage;
+function findRolloutInStage(pageStage: PageStage, address: BoardAddress): RolloutInStage | [] {
+  const { history } = pageStage.stage;
   const rollout = findRolloutByAddress(history, address)?.rollout;
-  return rollout === undefined ? [] : { stage, rollout, isCurrent: isCurrentRollout(history, rollout) };
+  return rollout === undefined ? [] : { stage: pageStage, rollout, isCurrent: isCurrentRollout(history, rollout) };
 }
 
 function isCurrentRollout({ rollouts, current }: RolloutHistory, rollout: PastRollout | null): boolean {
@@ -75,7 +76,10 @@ function getChangedAppNames({ apps }: PageStage, rollout: PastRollout | null): R
   return Object.fromEntries(named);
 }
 
-/** The commit's own rollout, or else the rollout that included it as the merge commit of a pull request. */
+/**
+ * The commit's own rollout, or else the rollout that included it as the merge commit of a pull request. `rollout` is null for
+ * Fleet's current commit if it has no rollout. The result is null if the history does not have the commit.
+ */
 export function findRolloutByAddress(
   { rollouts, current }: RolloutHistory,
   { commit: requested = "", started }: BoardAddress,

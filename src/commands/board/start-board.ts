@@ -55,6 +55,7 @@ export async function startBoard(settings: Settings, warn: (text: string) => voi
         present,
         now: systemClock.now(),
       };
+      // `all` is null until the first list has arrived.
       const view = all && (all.length === 0 ? empty : buildViewForAddress(parseBoardAddress(query), data));
       return { scope, view, problem: capitalize(problem), ...(writers && { writers }), ...(problem !== "" && { lastHeardMs }) };
     },

@@ -28,6 +28,7 @@ export function buildCurrentRow(app: AppInStage): PageSummaryRow {
   // Fleet's current status can give the stage a different state than its history has. The history's details then do not apply.
   const isAsStored = state === current.state;
   const failure = isAsStored ? rollouts[0]?.failure : undefined;
+  const isResolved = failure?.untilMs !== undefined;
   return {
     ...getNamesAndVersions(app, { before: running, now: current }),
     address: { ...getAppAddress(history), target, commit: getUnhealthyCommit(history) ?? current.commit },
@@ -35,7 +36,7 @@ export function buildCurrentRow(app: AppInStage): PageSummaryRow {
     sinceMs: isAsStored ? current.sinceMs : undefined,
     cause: current.cause || (getProblemExceptBlock(app.stage) ?? ""),
     causeFields: current.causeFields,
-    error: failure?.untilMs === undefined ? (failure?.error ?? "") : "",
+    error: isResolved ? "" : (failure?.error ?? ""),
   };
 }
 
@@ -48,6 +49,7 @@ export function buildRolloutRow(app: AppInStage, rollout: PastRollout): PageSumm
   const hasUnrecordedProblem = !isStillFailing && hasStageProblem(app) && state !== "behind";
   if (rollout === history.rollouts[0] && hasUnrecordedProblem) return buildCurrentRow(app);
   const before = history.rollouts.find((it) => it.startedMs < startedMs && it.deployedMs !== undefined);
+  // A rollout that removed the app has the same time for both. A later `removedMs` only ends an ordinary rollout.
   const isRemoval = removedMs !== undefined && removedMs === deployedMs;
   const named = getNamesAndVersions(app, { before, now: isRemoval ? {} : rollout });
   return {

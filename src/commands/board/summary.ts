@@ -56,7 +56,7 @@ function buildUnchangedAppRow(app: AppInStage): PageSummaryRow | [] {
 /** True if the apps' rows would hide that the GitRepo's rollout has failed, or is still in progress. */
 function hidesRolloutOutcome(rows: readonly PageSummaryRow[], { outcome, failure, isHeldUp }: PastRollout): boolean {
   if (failure === undefined) return outcome === "deploying" && rows.every((it) => it.isUnchanged);
-  // The reason that blocked an older rollout does not apply to the apps that it changed.
+  // If the rollout was only blocked, that cause is not about the apps that it changed, so any row of an app is enough.
   return isHeldUp === true ? rows.length === 0 : rows.every((it) => it.cause === "");
 }
 
@@ -78,6 +78,7 @@ function findAppRollout(app: AppInStage, rollout: PastRollout, gitRepo: PageStag
   const appRollout = history.rollouts.find(
     (it) => it.commit === rollout.commit && it.startedMs < (laterRollout?.startedMs ?? Infinity),
   );
+  // A rollout with `wasFound` was already running when the app's history began, so it is not a change of the app.
   return appRollout?.wasFound === true ? undefined : appRollout;
 }
 

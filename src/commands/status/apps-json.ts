@@ -15,12 +15,12 @@ export interface StatusApps {
 }
 
 export function toAppsJson({ shown, gitRepoApps }: StatusApps, { showsMissing }: { readonly showsMissing: boolean }): object {
-  const parts = shown.flatMap((app) => {
+  const shownStages = shown.flatMap((app) => {
     const appGaps = showsMissing ? listStageGaps(app) : undefined;
     return app.stages.map((stage) => ({ app, stage, gaps: appGaps?.filter((it) => it.to === stage) }));
   });
-  const byGitRepo = Map.groupBy(parts, (it) => it.stage.history.parent);
-  const appNames = new Map(parts.map((it) => [it.stage.history, it.app.name]));
+  const byGitRepo = Map.groupBy(shownStages, (it) => it.stage.history.parent);
+  const appNames = new Map(shownStages.map((it) => [it.stage.history, it.app.name]));
   const toStageWithBundles = (gitRepoStage: HistoryStage) => {
     const bundles = byGitRepo.get(gitRepoStage.history)?.map(({ app, stage, gaps }) => ({
       app: app.name,

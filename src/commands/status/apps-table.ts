@@ -72,7 +72,9 @@ function formatBlock(
 function dropRepeatedProblem(stage: HistoryStage, reported: Set<string>): HistoryStage {
   const { history, problem } = stage;
   const key = `${getSourceKey(history)} ${problem}`;
-  if (history.parent === undefined || history.unreadyCause !== undefined) return stage;
+  const isGitRepoProblem = history.parent !== undefined && history.unreadyCause === undefined;
+  if (!isGitRepoProblem) return stage;
+  // The cause of a block is already printed above the table.
   if (reported.has(key) || getProblemExceptBlock(stage) === undefined) return { ...stage, problem: undefined };
   reported.add(key);
   return stage;
@@ -148,19 +150,19 @@ function buildRow(app: HistoryApp, stage: HistoryStage, view: TerminalView): Req
   };
 }
 
-/** The state is that of Fleet's commit, and must not be read as that of an older one that still runs. */
+/** The state is that of Fleet's commit. If an older commit still runs, the text names the state's commit: `failed 1a2b3c4`. */
 function formatState({ state, history }: HistoryStage, running: string | undefined): string {
   const { current, parent } = history;
-  // The commits since a bundle's last change only changed other bundles.
+  // A bundle's current commit advances when other bundles change, so an undeployed rollout of the bundle names the commit.
   const [lastRollout] = parent === undefined || current.state === "deployed" ? [] : history.rollouts;
   const { commit } = lastRollout !== undefined && lastRollout.deployedMs === undefined ? lastRollout : current;
   const name = stageStateNames[state];
   if (state === "unknown" || state === "behind" || state === "unready") return name;
-  return state === "removed" || commit === running || isOnlyDegraded(history) ? name : `${name} ${shortenSha(commit)}`;
+  return state === "removed" || commit === running || isDegradedBundle(history) ? name : `${name} ${shortenSha(commit)}`;
 }
 
-/** The commits since a bundle became degraded only changed other bundles. */
-function isOnlyDegraded({ current, parent }: RolloutHistory): boolean {
+/** True for one degraded bundle of several. Its state names no commit, because later commits only changed other bundles. */
+function isDegradedBundle({ current, parent }: RolloutHistory): boolean {
   return current.state === "degraded" && parent !== undefined;
 }
 
@@ -221,6 +223,7 @@ function formatMissingChanges(
     const heading = formatLine(`${subject}${to.name} is ${count} behind ${from.name}:`, width);
     return `\n${heading}${items.map((it) => formatIndented(it, width)).join("")}${more}`;
   }
+  // `versions` is undefined if the stages are compared by their changes, and not by their versions.
   if (isComplete)
     return versions === undefined ? "" : `\n${formatLine(`${to.name} is not behind ${from.name} in any known version.`, width)}`;
   const why = versions === undefined ? "" : ": they have different sources or values, and some of their versions are unknown";

@@ -62,6 +62,7 @@ function locateChange(change: HistoryChange, { shown, gitRepoApps }: StatusApps)
     stages.some(({ history }) => listBundleHistories(history).length > 0 && includesChange(history)) &&
     !stages.some((it) => listBundleHistories(it.history).some(includesChange));
   const apps = [...changed, ...gitRepoApps.filter(isOnlyInGitRepoHistory)];
+  // If no history includes the change, the table shows the only app, or else each GitRepo as a whole.
   const fallbackApps = shown.length === 1 ? shown : gitRepoApps;
   const locations = (apps.length > 0 ? apps : fallbackApps).flatMap((app) =>
     locateChangeInStages(app, change).map((it) => ({ ...it, app })),

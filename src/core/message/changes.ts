@@ -33,6 +33,7 @@ export function computeChangesSince(
   const previousNames = new Set(bundles.map((it) => it.name));
   const touchedNames = new Set(touched);
   const added = [...byName.values()].filter((it) => it.isOnTarget && !previousNames.has(it.facts.name));
+  // `revised` has the bundles with a new revision, and those that no longer exist.
   const revised = bundles
     .map((before) => ({ before, now: byName.get(before.name) }))
     .filter(({ before, now }) => now?.facts.revision !== before.revision);
@@ -40,11 +41,11 @@ export function computeChangesSince(
     ({ before, now }) => now?.isOnTarget === true && touchedNames.has(before.name) && isBundleTouched(before, now, true),
   );
   const removed = revised.filter(({ now }) => now?.isOnTarget !== true);
-  const all = new Set([...added.map((it) => it.facts.name), ...[...differing, ...removed].map((it) => it.before.name)]);
+  const affectedNames = new Set([...added.map((it) => it.facts.name), ...[...differing, ...removed].map((it) => it.before.name)]);
   const changed = differing.filter(
     ({ before, now }) =>
       now?.record === undefined ||
-      !hasOnlyChildChanges({ ...now, record: now.record }, { before, isChanged: (it) => all.has(it) }),
+      !hasOnlyChildChanges({ ...now, record: now.record }, { before, isChanged: (it) => affectedNames.has(it) }),
   );
   const addChangedClusters = (change: BundleChange): BundleChange => {
     const { before, now } = revised.find((it) => it.before.name === change.name) ?? {};
@@ -82,6 +83,7 @@ function buildBundleChange({ name, before, after }: BundleComparison): BundleCha
   const sources = Object.keys({ ...before?.sourceLabels, ...after?.sourceLabels })
     .sort()
     .map((label) => ({ name: label.slice(sourceLabelPrefix.length), ...readBoth((it) => it.sourceLabels?.[label]) }))
+    // Sources that changed come first, so that the limit drops the unchanged ones.
     .sort((one, other) => Number(one.before === one.after) - Number(other.before === other.after))
     .slice(0, limits.namesInDescriptionMax);
   const images = listImageChanges(...findDifferingVersions(before, after));
@@ -105,6 +107,7 @@ function findDifferingVersions(before?: BundleFacts, after?: BundleFacts): [read
   const isFromWorkloads = after?.running !== undefined && (before === undefined || before.running !== undefined);
   const getVersions = (facts: BundleFacts | undefined, key: string) =>
     facts && isFromWorkloads ? getVersionsReadOn(facts, key) : (getByVariant(facts?.byVariant, key) ?? facts?.versions ?? []);
+  // A bundle without variants is compared once, under the key "".
   const variants = isFromWorkloads
     ? [before, after].flatMap((facts) => facts?.running?.map((it) => it.cluster) ?? [])
     : Object.keys(after?.byVariant ?? before?.byVariant ?? { "": [] });

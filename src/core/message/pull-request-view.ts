@@ -17,6 +17,7 @@ export function viewAsPullRequest({ impact, state }: Pick<NamedPullRequest, "imp
   const changed = impact === undefined ? message.rollout.changed : impact === "own";
   const view = { ...message, rollout: { ...message.rollout, changed }, sharedWith: formatLandingNames(state?.sharedWith) };
   if (state?.status === "failed") return viewAsOwnFailure(view);
+  // A pull request that did not change the target shares no blame for a pre-existing failure.
   return impact === "none" ? { ...view, blamed: undefined } : view;
 }
 
@@ -55,5 +56,5 @@ export function formatSharedWith(sharedWith: string | undefined): string {
 
 /** The message's pull requests. If the message names only some apps, the pull requests of the other apps are omitted. */
 export function listOwnPullRequests({ pullRequests, apps }: Message): readonly NamedPullRequest[] {
-  return pullRequests.filter((it) => apps?.landings?.includes(it.number) !== false);
+  return pullRequests.filter((it) => apps?.landings?.includes(it.number) ?? true);
 }

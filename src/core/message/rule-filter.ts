@@ -57,6 +57,7 @@ export function filterReadsStage({ when }: Rule): boolean {
   return when !== null && when.fields.flatMap((it) => it.split(".")).some((it) => stageFields.has(it));
 }
 
+/** The stages that the rule may accept. The fields from the git host are omitted, so they count as not known yet. */
 function listAcceptedStages(rule: Rule, message: Message): readonly Stage[] {
   const {
     pullRequests: _pullRequests,

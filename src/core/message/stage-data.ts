@@ -10,11 +10,11 @@ export function getMessageStages({ stages = [], target, gitRepo, appUpdate }: Me
   return stages.length > 0 ? stages : [resolveStage({ target, named: (appUpdate?.listed[0] ?? getGitRepoApp(gitRepo)).stage })];
 }
 
-/** The stage fields that templates and CEL read. `stage` is `own` if that is one of the stages, otherwise the last. */
-export function buildStageFields(stages: readonly Stage[], own = ""): Pick<FilterData, "stage" | "stages" | "production"> {
+/** The stage fields that templates and CEL read. `stage` is `preferred` if that is one of the stages, otherwise the last. */
+export function buildStageFields(stages: readonly Stage[], preferred = ""): Pick<FilterData, "stage" | "stages" | "production"> {
   const names = stages.map((it) => it.name).filter(Boolean);
   return {
-    stage: names.find((it) => it === own) ?? names.at(-1) ?? unnamedStage,
+    stage: names.find((it) => it === preferred) ?? names.at(-1) ?? unnamedStage,
     stages: names,
     production: stages.some((it) => it.isProduction),
   };

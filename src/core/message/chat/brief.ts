@@ -36,13 +36,13 @@ export function buildBrief(message: Message): Brief {
   const workload = buildLink({ title: workloadLinkTitle, url: message.rollout.workloadUrl ?? "" });
   const isProblem = message.rollout.failure !== null || message.event === "AppWarning";
   const board = buildLink({ title: "View on the board", url: isProblem ? buildAppLink(message) : "" });
-  // The board's link is fitted first, because its page has all the others. It is shown last.
+  // The board's link gets space first, because its page has all the other links. It is shown last.
   const wanted = [
     ...(board.url === "" ? [] : [board]),
     ...(verdict === undefined ? [] : listChangeLinks(message)),
     ...(fullCause === "" || workload.url === "" ? [] : [workload]),
   ];
-  // For a failure without another link. The title names no change, because the commit need not be the cause.
+  // The commit is linked only for a failure without another link. The title names no change: it need not be the cause.
   const commit = buildLink({ title: `Current commit of ${gitRepo.name}`, url: buildCommitUrls(message).commitUrl });
   const { headline, cause, names, links } = fitBrief({
     headline: [message.installation, formatHeadline(message, verdict && { ...verdict, ...named })].filter(Boolean).join(": "),
@@ -106,6 +106,7 @@ function formatCommitSuffix(message: Message, { apps }: AppsInStage): string {
 
 /** The names of the message's apps if the headline cannot name them all; else empty. */
 function listOverflowAppNames({ appUpdate, apps, joined }: Message): readonly string[] {
+  // The headline for an outage or a failing server names no app at all (`formatSharedCause`).
   if (joined !== undefined && (apps?.more !== undefined || joined.isOutage || appUpdate?.server))
     return joined.apps.map(({ name, on }) => formatAppWithVersion({ name, stage: on && joinWithAnd(listLocationNames(on)) }));
   if (appUpdate === undefined || apps?.more === undefined || appUpdate.count === 1) return [];
@@ -133,8 +134,11 @@ function listChangeLinks(message: Message): Brief["links"] {
 function listLinkedPushes(message: Message): AppUpdate["pushes"] {
   const { appUpdate, apps, commit, commitText: { firstLine = "", author = "" } = {} } = message;
   if (appUpdate !== undefined) return appUpdate.pushes;
-  const isOwn = listOwnPullRequests(message).length === 0 && apps?.landings?.includes(0) !== false;
-  return isOwn && (firstLine !== "" || buildCommitUrls(message).commitUrl !== "") ? [{ commit, firstLine, author }] : [];
+  // In `landings`, 0 stands for the message's commit. Without that list, the commit counts as a change of the apps.
+  const mayHaveChangedApps = apps?.landings?.includes(0) ?? true;
+  if (listOwnPullRequests(message).length > 0 || !mayHaveChangedApps) return [];
+  const hasTitleOrUrl = firstLine !== "" || buildCommitUrls(message).commitUrl !== "";
+  return hasTitleOrUrl ? [{ commit, firstLine, author }] : [];
 }
 
 /** Makes a safe link. The URL comes from the git host, so the characters that would end a link are encoded. */

@@ -12,7 +12,7 @@ type AppWithLocation = NamedApp & { readonly on: NamedLocation };
 
 /**
  * Lists each app of the messages once, with all its stages and clusters. `named` is for the headline. `count` may exceed the
- * length of `all`.
+ * length of `all`. `parts` are the messages to join, and there must be at least one.
  */
 export function joinMessageApps(parts: readonly Message[]): { named: NamedApps; all: readonly NamedApp[]; count: number } {
   const [{ commit }] = parts as [Message];
@@ -37,8 +37,9 @@ export function listStagesPerApp({ appUpdate, stages = [] }: Message): readonly 
 
 function listAppsWithLocation(message: Message): readonly AppWithLocation[] {
   const { apps, appUpdate, target } = message;
-  const { stage: shared } = getMessageApps(message);
-  const commonLocation = apps?.on ?? (shared === unnamedStage ? getMessageLocation(message) : toStageLocation([shared]));
+  const { stage: sharedStage } = getMessageApps(message);
+  const commonLocation =
+    apps?.on ?? (sharedStage === unnamedStage ? getMessageLocation(message) : toStageLocation([sharedStage]));
   const named = (apps?.listed ?? []).map(({ stage, on, ...app }) => ({
     ...app,
     on: stage ? toStageLocation([formatStage(target, stage)]) : (on ?? commonLocation),
@@ -55,12 +56,14 @@ function listAppsWithLocation(message: Message): readonly AppWithLocation[] {
   return [...named, ...counted.filter(({ name }) => named.every((it) => it.name !== name))];
 }
 
+/** Merges the entries of one app from several messages. The versions are dropped if an entry already has one for each stage. */
 function mergeSameApp(same: readonly AppWithLocation[]): AppWithLocation {
   const [first] = same as [AppWithLocation];
   if (same.length === 1) return first;
   const on =
     mergeLocations(same.map((it) => it.on)) ?? toStageLocation([...new Set(same.flatMap((it) => listLocationNames(it.on)))]);
   if (same.some((it) => it.byStage !== undefined)) return { ...stripAppVersion(first), on };
+  // `count` is the number of clusters without a stage. A location that has such clusters counts as unnamed.
   const getStages = ({ stages, count }: NamedLocation) => (stages.length > 0 && count === 0 ? stages : [unnamedStage]);
   const subsets = same.flatMap((app) => getStages(app.on).map((stage) => ({ stage, clusters: [], app })));
   return { ...mergeAppSubsets(subsets), on };

@@ -21,7 +21,7 @@ export function getErrorFingerprint({ rollout: { failure, waitingFor }, appUpdat
   return fingerprintError(error, appUpdate?.listed.map((it) => it.name) ?? []);
 }
 
-/** Merges messages of the same kind into one. The error is taken from the first. */
+/** Merges messages of the same kind, the `parts`, into one. There must be at least one, and the first provides the error. */
 export function joinMessages(parts: readonly Message[]): Message {
   const [first] = parts as [Message];
   if (first.appUpdate === undefined) return parts.length === 1 ? first : joinFleetUpdates(first, parts);
@@ -30,6 +30,7 @@ export function joinMessages(parts: readonly Message[]): Message {
   const gitRepoCount = new Set(parts.map((it) => it.gitRepo.name)).size;
   const joined = { apps: all, gitRepoCount, isOutage: isManyApps(count) && parts.every((it) => isDownOnSameClusters(it, first)) };
   const isMassFailure = first.event === "AppFailed" && first.appUpdate.harm !== "blocked" && isManyApps(count);
+  // A single message needs `joined` too if many of its apps fail, so that the names of the apps can be listed.
   if (parts.length === 1) return isMassFailure ? { ...first, appUpdate: { ...first.appUpdate, count }, joined } : first;
   // The link to a push is made from the first part's repository.
   const sameRepository = parts.filter((it) => parseRepositoryKey(it.gitRepo.repo) === parseRepositoryKey(first.gitRepo.repo));
@@ -76,7 +77,10 @@ function joinFleetUpdates(first: Message, parts: readonly Message[]): Message {
   };
 }
 
-/** The error is the first app's. If each cluster has its own GitRepo, the other clusters with that error are in other parts. */
+/**
+ * The first message's rollout, plus the clusters on which the same app has the same error in other messages. Such messages exist
+ * if each cluster has its own GitRepo.
+ */
 function mergeFailedClusters(first: Message, parts: readonly Message[]): Message["rollout"] {
   const { rollout, appUpdate } = first;
   if (rollout.failure?.kind !== "cluster") return rollout;

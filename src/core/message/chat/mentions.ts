@@ -11,6 +11,7 @@ export function listMentions(message: Message, ids: Readonly<Record<string, stri
   const { rollout, blamed, pushers = [] } = message;
   const isPreexisting = rollout.failure?.standingSinceMs !== undefined;
   const listsCulprits = message.listsCulprits ?? (!isPreexisting || blamed !== undefined);
+  // Nobody is mentioned if the listed changes did not cause the failure, as with an edit outside git.
   if (!listsCulprits || rollout.failure?.isDrift === true) return [];
   const found = new Map<string, string>();
   // The author comes first, even a bot: if `ids` lists a bot, it names the person who is responsible for the bot.
@@ -31,6 +32,7 @@ function findChatId(login: string, ids: Readonly<Record<string, string>>): strin
 /** The group that a message mentions; "" if it reports no failure, or a failure that does not page. */
 export function getMentionGroup({ event, rollout: { failure }, appUpdate, sharedUpdate }: Message, group = ""): string {
   if (sharedUpdate !== undefined) return mayPage(event) ? group : "";
+  // A message that is not about apps has no severity, so its failure counts as "down" unless it is drift.
   const severity = appUpdate?.harm ?? (appUpdate === undefined && failure?.isDrift === true ? "edited" : "down");
   return failure !== null && problemKinds[severity].pages ? group : "";
 }

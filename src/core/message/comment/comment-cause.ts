@@ -54,7 +54,7 @@ function formatCauseNote(shared: SharedCause, { getRowName, verdict }: NoteConte
   const sum = sumFailedClusters(rows);
   const shownSum = sumFailedClusters(shared.shown);
   const hasAllClusters = first.failed > 0 && shownSum.failed === sum.failed;
-  const isInFirstLine = first.state !== "failed" || (hasAllClusters && ownFailureKinds.has(getRowVerdict(first).kind));
+  const isInFirstLine = first.state !== "failed" || (hasAllClusters && statedFailureKinds.has(getRowVerdict(first).kind));
   const where = rows.length < rowCount ? ` in ${joinWithAnd(rows.map(getRowName))}` : "";
   const title = where === "" && isInFirstLine ? "" : formatNoteTitle(sum, where);
   const clusters = first.state === "failed" ? { names: shownSum.failedNames, count: shownSum.failed } : {};
@@ -62,6 +62,7 @@ function formatCauseNote(shared: SharedCause, { getRowName, verdict }: NoteConte
     { ...findSharedSentence(shared.shown), ...clusters },
     { rows, above: `${verdict} ${escapeMarkdown(title)}` },
   );
+  // A failure without failed clusters means that Fleet could not apply the commit.
   const advice = first.state === "failed" && first.failed === 0 ? getRetryAdvice(first.failureMessage) : "";
   const fullError = getFullError(first);
   return [
@@ -75,7 +76,8 @@ function formatCauseNote(shared: SharedCause, { getRowName, verdict }: NoteConte
   ].join("\n");
 }
 
-const ownFailureKinds: ReadonlySet<VerdictKind> = new Set<VerdictKind>(["failed", "edited"]);
+/** The verdicts for which the first line states the failure itself. With "heldUp", for example, it only says "is blocked". */
+const statedFailureKinds: ReadonlySet<VerdictKind> = new Set<VerdictKind>(["failed", "edited"]);
 
 /** Fleet's full message; "" if it adds nothing to the cause. */
 function getFullError(row: CommentRow): string {
@@ -91,6 +93,7 @@ function getFullError(row: CommentRow): string {
 
 /** Names the failed apps that the first line only counts. */
 export function formatFailedAppsNotes(rows: readonly CommentRow[]): string[] {
+  // A failed row with `by` is only blocked by another change.
   const failed = rows.filter((it) => it.state === "failed" && it.by === undefined).map((it) => getRowApps(it));
   const names = [...new Set(failed.flatMap((it) => it.apps.map((app) => app.name)))];
   const count = names.length + Math.max(0, ...failed.map((it) => it.more));

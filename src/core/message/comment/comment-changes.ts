@@ -46,7 +46,7 @@ function listImages({ images = [] }: BundleChange, prefix: string): string[] {
 /** Removals come first, because they can lose data. */
 function listChangeItems({ added, changed, removed, addedCount, changedCount, removedCount }: RolloutChanges): string[] {
   const isOnlyChanged = addedCount + removedCount === 0;
-  // The first line names up to three apps.
+  // The first line already names up to three changed apps, so without new versions a list would add nothing.
   if (isOnlyChanged && changedCount <= limits.namesInDescriptionMax && changed.every((it) => formatVersionChanges(it) === ""))
     return [];
   if (isOnlyChanged && changedCount === 1) return changed.map((it) => formatVersionChanges(it).slice(": ".length));

@@ -110,8 +110,9 @@ export function getRowWait({ state, detail }: CommentRow): Sentence | undefined 
 
 /** The row's apps. They have a version only if the row's state is about that version. */
 export function getShownApps({ apps, commit, state, changed, previewOf }: CommentRow): NamedApps | undefined {
-  const runs = changed || previewOf !== undefined;
-  const hasRelevantVersion = state === "failed" || state === "inProgress" || (state === "deployed" && runs);
+  // A preview runs its pull request even if the last push changed nothing.
+  const runsChange = changed || previewOf !== undefined;
+  const hasRelevantVersion = state === "failed" || state === "inProgress" || (state === "deployed" && runsChange);
   const toShownApp = (app: NamedApp): NamedApp =>
     hasRelevantVersion && apps?.commit === commit
       ? stripPreviousVersion(app)

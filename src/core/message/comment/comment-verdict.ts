@@ -41,15 +41,16 @@ export function formatVerdictLine(rows: readonly CommentRow[], about = rows): st
   const [first] = candidates.toSorted((one, other) => getRowUrgency(one.row) - getRowUrgency(other.row));
   if (first === undefined) return "Nothing is deployed";
   const similar = candidates.filter((it) => hasSameVerdict(it, first));
-  // The rows that the statement is about.
+  // `leading` are the rows that the statement is about. Uncertain stages count only if there are no others, and are not named.
   const leading = similar.every(isStageUncertain) ? similar : similar.filter((it) => !isStageUncertain(it));
   const rest = leading.every((it) => it.rest === leading[0]?.rest) ? (leading[0]?.rest ?? "") : "";
   const statement = { ...buildStatement(leading, clauses), ...(leading.every(isStageUncertain) && { places: [] }) };
   const line = `${escapeMarkdown(formatStatement(statement))}${rest}`;
   const { icon } = verdictTexts[first.kind];
   if (first.row.state !== "deployed") return `${icon} ${line}`;
-  const open = clauses.filter((it) => it.row.state === "inProgress");
-  if (open.length > 0) return `${verdictTexts.underWay.icon} ${line}; ${escapeMarkdown(formatInProgressText(open, clauses))}`;
+  const inProgress = clauses.filter((it) => it.row.state === "inProgress");
+  if (inProgress.length > 0)
+    return `${verdictTexts.underWay.icon} ${line}; ${escapeMarkdown(formatInProgressText(inProgress, clauses))}`;
   const namesOffline = rest !== "" && leading[0]?.row.detail?.kind === "offline";
   const needsOfflineNote = !namesOffline && rows.some((it) => it.changed && it.offline > 0);
   return `${icon} ${line}${needsOfflineNote ? "; some clusters are offline" : ""}`;
@@ -77,6 +78,7 @@ function isSuccess({ kind }: Clause): boolean {
 function hasSameVerdict(one: Clause, other: Clause): boolean {
   // A later edit in one stage does not remove the other stages from the first line.
   if (isSuccess(one)) return isSuccess(other);
+  // A verdict without a verb has its whole label in `rest`, so that text must be equal too.
   return one.kind === other.kind && (verdictTexts[one.kind].verb !== undefined || one.rest === other.rest);
 }
 
@@ -88,14 +90,16 @@ interface LocationStyle {
 /** Builds one statement about the leading rows. If no list of apps and locations fits them all, the rows are named one by one. */
 function buildStatement(leading: readonly Clause[], all: readonly Clause[]): Statement {
   const [first] = leading as [Clause];
+  // If a later change edited this one in any stage, that row gives the verb: "was deployed".
   const { kind, row, more, moreRemoved } = leading.find((it) => it.row.notes?.changedSince !== undefined) ?? first;
   const prefix = getSubjectPrefix(row, leading);
   const toRows = (clauses: readonly Clause[]) => clauses.map((it) => it.row);
-  const mayJoin = hasOneOwner(toRows(all)) && leading.every((it) => it.more === more);
+  const haveSameUnlistedCount = leading.every((it) => it.more === more);
+  const mayJoin = hasOneOwner(toRows(all)) && haveSameUnlistedCount;
   const joined = mayJoin ? joinRowLocations(toRows(leading), toRows(all)) : undefined;
   if (joined !== undefined) return { prefix, more, moreRemoved, kind, ...joined, isOnClusters: false };
   const grid = findCompleteGrid(leading, all);
-  if (grid !== undefined && leading.every((it) => it.more === more)) return { prefix, more, moreRemoved, kind, ...grid };
+  if (grid !== undefined && haveSameUnlistedCount) return { prefix, more, moreRemoved, kind, ...grid };
   const getRowName = createStageNamer(toRows(all));
   const apps = [
     { name: "This pull request" },
@@ -141,7 +145,7 @@ function listRemovedApps(leading: readonly Clause[], getRowName: RowNamer): read
 function listLocationStyles(leading: readonly Clause[], all: readonly Clause[]): readonly LocationStyle[] {
   const getLocations = ({ on, stage }: Clause) => (on === undefined ? [stage] : listLocationNames(on));
   const getWholeStages = (it: Clause) => getLocations({ ...it, on: it.on && { ...it.on, partly: undefined } });
-  // Apps in different locations have the location in their own text.
+  // `row.apps.on` is tested because the clause has no `on` if its apps are in different locations. Each app then names its own.
   const hasLocation = (it: Clause) => it.stage !== "" || it.row.apps?.on !== undefined;
   const hasLocations =
     leading.some((it) => it.row.apps?.on !== undefined) && leading.every(hasLocation) && areDistinct(all, getWholeStages);
@@ -159,6 +163,7 @@ function listRowLocationStyles(leading: readonly Clause[], all: readonly Clause[
   const isDistinct = areDistinct(all, (it) => [it.stage]);
   if (!isDistinct || !hasNoStage)
     return [...byNames, { getLocations: (it) => [(isDistinct && it.stage) || it.name], isOnClusters: false }];
+  // Without stages, the clusters are counted. The count is omitted if it differs between the rows.
   const [counted = "", ...others] = new Set(leading.map((it) => formatAffectedClusters(it.row)));
   return [...byNames, { getLocations: () => [others.length === 0 ? counted : ""], isOnClusters: true }];
 }

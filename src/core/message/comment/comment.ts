@@ -87,8 +87,8 @@ function formatRowsVerdict({ collapsed, affected }: ReturnType<typeof splitRows>
  * because a reader would think that the rollout has not reached a target that is missing.
  */
 function splitRows(rows: readonly CommentRow[]): Record<"collapsed" | "affected", readonly CommentRow[]> {
-  const isCrowded = new Set(rows.filter(isUndecided).map((row) => row.gitRepo)).size > undecidedShownMax;
-  const mayCollapse = (row: CommentRow) => (isUndecided(row) ? isCrowded : !row.changed && !alwaysShown.has(row.state));
+  const hasManyUndecided = new Set(rows.filter(isUndecided).map((row) => row.gitRepo)).size > undecidedShownMax;
+  const mayCollapse = (row: CommentRow) => (isUndecided(row) ? hasManyUndecided : !row.changed && !alwaysShown.has(row.state));
   const gitRepos = new Set(rows.filter((row) => !mayCollapse(row)).map((row) => row.gitRepo));
   return { collapsed: rows.filter((it) => !gitRepos.has(it.gitRepo)), affected: rows.filter((it) => gitRepos.has(it.gitRepo)) };
 }
@@ -101,8 +101,8 @@ function formatFooter(facts: readonly string[]): string {
 function explainUnconfirmedRows(rows: readonly CommentRow[], getRowName: (row: CommentRow) => string): readonly string[] {
   const unconfirmed = rows.filter((it) => it.state === "unconfirmed");
   const byReason = Map.groupBy(unconfirmed, (it) => it.unconfirmedReason);
-  return [...byReason].map(([reason, own]) => {
-    const where = byReason.size > 1 ? `in ${escapeMarkdown(formatNameList(own.map(getRowName), own.length))}, ` : "";
+  return [...byReason].map(([reason, same]) => {
+    const where = byReason.size > 1 ? `in ${escapeMarkdown(formatNameList(same.map(getRowName), same.length))}, ` : "";
     return `${capitalize(where + explainUnconfirmed(reason))}.\n`;
   });
 }
@@ -115,6 +115,7 @@ const undecidedShownMax = 3;
 /** Above this number, collapsed rows are only counted. Nobody reads so many, and each row's stream would render all rows. */
 const collapsedRowsMax = 100;
 
+/** True if the rollout is in progress and has changed nothing so far, so that it may still affect the row. */
 function isUndecided({ state, changed }: CommentRow): boolean {
   return state === "inProgress" && !changed;
 }

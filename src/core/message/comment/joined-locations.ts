@@ -14,7 +14,8 @@ interface AppWithLocation {
 
 /**
  * Merges rows that each cover part of a stage, and returns the apps and locations that one GitRepo with all those clusters would
- * show. `all` are the comment's rows. undefined if no row covers part of a stage, or if the parts cannot be added up.
+ * show. For example, `prod (oslo)` and `prod (berlin)` become `prod` if those are all its clusters. `all` are the comment's rows.
+ * Returns undefined if no row covers part of a stage, or if the locations cannot be merged.
  */
 export function joinRowLocations(
   rows: readonly CommentRow[],

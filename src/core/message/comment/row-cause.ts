@@ -55,15 +55,16 @@ export function listCauseForms(row: CommentRow): readonly Sentence[] {
   const exact = stripSentenceSeenOn(getRowCauseSentence(row) ?? { prefix: "" });
   if (exact.cause === undefined) return [exact, exact, exact, exact];
   const { bundle = "", cluster, text } = exact.cause;
-  const isOwnBundle = cluster === undefined && `${bundle}-`.startsWith(`${getRowGitRepoName(row)}-`);
+  const isNamedAfterGitRepo = cluster === undefined && `${bundle}-`.startsWith(`${getRowGitRepoName(row)}-`);
   const causeWithoutTime = { ...stripCauseTime(exact.cause), restarts: undefined };
   const causeWithoutNamespace = { ...causeWithoutTime, text: text.replace(resourceNamespace, "") };
   const causes = [
     causeWithoutTime,
     causeWithoutNamespace,
-    isOwnBundle ? { ...causeWithoutNamespace, bundle: undefined } : causeWithoutNamespace,
+    isNamedAfterGitRepo ? { ...causeWithoutNamespace, bundle: undefined } : causeWithoutNamespace,
   ];
-  return [exact, ...causes.map((cause) => ({ ...(isOwnBundle ? { prefix: "" } : exact), cause }))];
+  // If the bundle is named after the GitRepo, the general forms also omit the counts and the names of the clusters.
+  return [exact, ...causes.map((cause) => ({ ...(isNamedAfterGitRepo ? { prefix: "" } : exact), cause }))];
 }
 
 /** Splits the row's error into bundle and message. Only an error from a cluster begins with the name of its bundle. */
@@ -77,7 +78,7 @@ export function findSharedSentence(rows: readonly [CommentRow, ...CommentRow[]])
   const form = listCauseForms(rows[0]).find((_, index) => forms.every((it) => it[index] === forms[0]?.[index]));
   const sentences = rows.flatMap((it) => getRowCauseSentence(it) ?? []);
   const sentence = applyRowAppNames(form ?? { prefix: "" }, rows[0]);
-  // A sentence without counts is not specific to one row, so it lists the clusters of all rows.
+  // The prefix holds the counts. A sentence without a prefix is not specific to one row, so it lists the clusters of all rows.
   const names = [...new Set(sentences.flatMap((it) => (it.prefix === "" ? (it.names ?? []) : [])))];
   return setSeenOn(sentence.prefix === "" ? { ...sentence, names, count: names.length } : sentence, sentences);
 }

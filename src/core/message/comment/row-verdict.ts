@@ -82,6 +82,7 @@ function getFailureVerdict(row: CommentRow): RowVerdict {
   if (isDrift === true) return { kind: "edited" };
   if (by !== undefined) return { kind: "heldUp", rest: formatBySuffix(row) };
   if (detail?.kind === "heldUp") return { kind: "heldUp", rest: detail.isByChange ? " by another failed change" : "" };
+  // "standing" marks a pre-existing failure.
   if (detail?.kind !== "standing") return { kind: "failed" };
   return getPreexistingVerdict(detail);
 }

@@ -48,6 +48,7 @@ export function fingerprintError(error: string, names: readonly string[]): strin
   const withoutChart = chartFetch.test(error) ? chartParts.reduce((rest, it) => rest.replaceAll(it, ""), error) : error;
   const text = stripPodCounts(resources.reduce((rest, it) => rest.replaceAll(it, anyName), withoutChart));
   return text.replaceAll(hostOrWord, (found, word: string | undefined, index: number) => {
+    // Hosts, numbers and words with a dot are kept.
     if (word === undefined || /^\d+$|\./.test(word)) return found;
     if (wholeNames.has(word) || digest.test(word)) return anyName;
     const mayBeName = word.includes("-") || beforeName.test(text.slice(Math.max(0, index - beforeNameMax), index));

@@ -33,9 +33,9 @@ const wrappers = [
  * recognised stays unchanged.
  */
 export function summarizeError(message: string): string {
-  const own = extractLastLogError(splitKubectlHint(message)[0].slice(0, 2 * limits.conditionMessageMax));
-  const joined = splitJoinedErrors(own);
-  if (joined === null) return extractCause(own);
+  const text = extractLastLogError(splitKubectlHint(message)[0].slice(0, 2 * limits.conditionMessageMax));
+  const joined = splitJoinedErrors(text);
+  if (joined === null) return extractCause(text);
   return joined
     .map(({ location, error }) => (location === "" ? extractCause(error) : `${toOneLine(location)}: ${extractCause(error)}`))
     .join(errorSeparator);

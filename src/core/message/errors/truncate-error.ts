@@ -94,8 +94,8 @@ function shortenFieldValue(field: string, max: number): string {
 }
 
 /**
- * Shortens the text before a field. Its first part names the bundle, or marks the error as old. So that part may be longer than
- * `wanted`, at the cost of the cause.
+ * Shortens the text before a field. The text up to the first colon names the bundle, or marks the error as old. So it is kept
+ * even if it is longer than `wanted`, up to `max`, at the cost of the cause.
  */
 function shortenLocation(location: string, { wanted, max }: { wanted: number; max: number }): string {
   const first = location.slice(0, location.indexOf(": ") + 2);
@@ -105,7 +105,7 @@ function shortenLocation(location: string, { wanted, max }: { wanted: number; ma
 }
 
 function truncateMiddle(error: string, max: number): string {
-  // The first part names the bundle, or marks the error as old.
+  // The text up to the first colon names the bundle, or marks the error as old. It may take up to half of the space.
   const firstPart = Math.min(error.indexOf(": ") + 4, Math.ceil(max / 2));
   const start = truncate(error, Math.max(firstPart, Math.ceil(max / 3))).replace(/ \S{1,12}…$/u, ` ${ellipsis}`);
   const points = Array.from(error);

@@ -28,11 +28,12 @@ export function buildBoardLink({ boardUrl }: { readonly boardUrl?: string | unde
  */
 export function buildAppLink(message: Message): string {
   const { gitRepo, appUpdate, bundle, rollout, joined } = message;
+  // A cluster event has no GitRepo.
   if (gitRepo.name === "") return "";
   // A group of GitRepos has no page of its own.
   if (rollout.gitRepos !== undefined || (joined?.gitRepoCount ?? 1) > 1) return buildBoardLink(message);
-  const only = appUpdate?.count === 1 ? appUpdate.listed[0]?.bundle : bundle?.name;
-  return buildBoardLink(message, { gitRepo: `${gitRepo.namespace}/${gitRepo.name}`, bundle: only });
+  const onlyBundle = appUpdate?.count === 1 ? appUpdate.listed[0]?.bundle : bundle?.name;
+  return buildBoardLink(message, { gitRepo: `${gitRepo.namespace}/${gitRepo.name}`, bundle: onlyBundle });
 }
 
 /** Adds the board's URL to a message. Called at send time. */

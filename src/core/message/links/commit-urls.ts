@@ -13,6 +13,7 @@ export function setHostPages(rule: Rule | null, message: Message): Message {
 /** The links of a message; "" where the server's pages or a commit are not known. */
 export function buildCommitUrls(message: Message): { readonly commitUrl: string; readonly compareUrl: string } {
   const { gitRepo, commit, lastDeployedCommit = "", rolledBackTo, rolledBackFrom } = message;
+  // A HelmOp's source is a chart, which has no pages for commits.
   const repository = getHelmOpName(gitRepo.name) === null ? parseRepository(gitRepo.repo) : null;
   const pages = repository && (message.pages ?? findPublicPages(repository));
   if (!repository || !pages) return { commitUrl: "", compareUrl: "" };

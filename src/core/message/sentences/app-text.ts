@@ -42,6 +42,7 @@ function extractSharedStage(source: AppSource): AppsInStage {
   const { listed: apps, on } = applyOwnLocations({ listed: listNamedApps(source), on: commonLocation });
   if (commonLocation !== undefined) return { apps, more, stage: "", on };
   const [stage, ...others] = new Set(apps.map((it) => it.stage ?? commonStage));
+  // Apps that are only counted (`more`) are taken to be in the common stage, so the listed apps must be in that stage too.
   const isShared = others.length === 0 && (more === 0 || stage === commonStage);
   if (!isShared) return { apps: apps.map((it) => ({ ...it, stage: it.stage ?? commonStage })), more, stage: target };
   return { apps: apps.map((it) => ({ ...it, stage: undefined })), more, stage: formatStage(target, stage) };
@@ -56,7 +57,8 @@ export function applyOwnLocations({ listed, on }: Pick<NamedApps, "listed" | "on
 /** `dev`, `prod (oslo)`, `c7`. Clusters that are too many to name are counted: `12 clusters`. */
 export function listLocationNames({ stages, count, clusters, partly = [] }: NamedLocation): readonly string[] {
   const named = stages.map((stage) => partly.filter((it) => it.stage === stage).map(formatPartOfStage)[0] ?? stage);
-  if (clusters.length === count) return [...named, ...clusters];
+  const areAllClustersNamed = clusters.length === count;
+  if (areAllClustersNamed) return [...named, ...clusters];
   return [...named, stages.length === 0 ? formatClusterCount(count) : `${count} other clusters`];
 }
 

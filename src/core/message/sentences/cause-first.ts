@@ -32,9 +32,10 @@ export function buildCauseLine(
   mentionedClusters: readonly string[] = [],
 ): { readonly cause: string; readonly causeFields: CauseFields } {
   const { text, places } = formatCauseParts(toPlainSentence(original), max, mentionedClusters);
-  const own = original.cause === undefined ? "" : formatCause({ text: original.cause.text, restarts: original.cause.restarts });
-  // A truncated line has lost part of that text.
-  const error = own !== "" && text.endsWith(own) ? own : text;
+  const causeText =
+    original.cause === undefined ? "" : formatCause({ text: original.cause.text, restarts: original.cause.restarts });
+  // If truncation has cut into `causeText`, the whole line counts as the error.
+  const error = causeText !== "" && text.endsWith(causeText) ? causeText : text;
   return { cause: text + formatParenthesized(places), causeFields: { error, places } };
 }
 
@@ -67,7 +68,8 @@ function formatLocations({ prefix, names = [], count = names.length, cause }: Se
   const { seenOn } = cause ?? {};
   const isMentioned = names.slice(0, limits.namesInDescriptionMax).every((it) => mentioned.includes(it));
   const counts = uncapitalize(prefix);
-  if (seenOn === undefined || (count === 1 && names[0] === seenOn)) {
+  const isSeenOnOnlyCluster = count === 1 && names[0] === seenOn;
+  if (seenOn === undefined || isSeenOnOnlyCluster) {
     const listed = isMentioned ? "" : formatNameList(names, count);
     if (listed === "") return counts;
     return counts === "" ? `on ${listed}` : `${counts}: ${listed}`;

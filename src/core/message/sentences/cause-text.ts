@@ -12,8 +12,8 @@ export function parseBundleCause({ bundle, message }: { readonly bundle: string;
   if (line === "") return undefined;
   const cause = parseClusterCause(line);
   // A Pod's cause begins with its workload, which often has the name of the app.
-  const isNamed = cause.seenOn !== undefined && `-${bundle}`.endsWith(`-${/^[^\s:]+/.exec(line)?.[0]}`);
-  return bundle === "" || isNamed ? cause : { ...cause, bundle: truncate(toOneLine(bundle), limits.nameInTextMax) };
+  const startsWithAppName = cause.seenOn !== undefined && `-${bundle}`.endsWith(`-${/^[^\s:]+/.exec(line)?.[0]}`);
+  return bundle === "" || startsWithAppName ? cause : { ...cause, bundle: truncate(toOneLine(bundle), limits.nameInTextMax) };
 }
 
 /** The apps that a text names before it gives a cause. */
@@ -35,13 +35,13 @@ export function applyAppNamesToCause(
 ): Cause {
   const { bundle, workload, awaited, uninstalled } = cause;
   const getAppName = createAppNameLookup(mentioned, getOtherName);
-  const only = mentioned?.listed.length === 1 && mentioned.more === undefined ? mentioned.listed[0]?.name : undefined;
+  const onlyApp = mentioned?.listed.length === 1 && mentioned.more === undefined ? mentioned.listed[0]?.name : undefined;
   const app = bundle === undefined ? cause.app : getAppName(bundle);
   return {
     ...cause,
     bundle: undefined,
-    app: app === only ? undefined : app,
-    workload: workload !== undefined && getAppName(workload.name) === only ? { ...workload, name: "" } : workload,
+    app: app === onlyApp ? undefined : app,
+    workload: workload !== undefined && getAppName(workload.name) === onlyApp ? { ...workload, name: "" } : workload,
     awaited: awaited?.map(getAppName),
     uninstalled: uninstalled && { ...uninstalled, names: uninstalled.names.map(getAppName) },
   };
@@ -83,7 +83,7 @@ export function stripSeenOn(cause: Cause): Cause {
 
 /**
  * The cause to show below a line that already reports the crash. The verb "crashes" stays only after the name of another
- * workload.
+ * workload. `applyAppNamesToCause` must run first: it sets the name of the app's own workload to "".
  */
 export function stripCrashVerb(cause: Cause): Cause {
   return cause.workload?.name === "" ? { ...cause, workload: undefined } : cause;

@@ -86,6 +86,7 @@ function listLocations(message: Message, { kind, count, stage, on }: AppVerdict 
   // The clusters of a removed app are no longer known, unless its GitRepo has only one.
   const isRemoval = kind === "uninstalled" || kind === "unmanaged";
   if (isRemoval && stage === "") return [message.apps?.cluster ?? `the clusters of ${message.gitRepo.name}`];
+  // `on` is absent here, so if the message has one, each app names its own location. A count of 0 then adds no location.
   const hasOwnLocations = message.apps?.on !== undefined;
   return stage === "" ? describeClusters(message, hasOwnLocations ? 0 : count) : [stage];
 }
@@ -93,7 +94,7 @@ function listLocations(message: Message, { kind, count, stage, on }: AppVerdict 
 function formatFullStatement(message: Message, verdict: AppVerdict & AppsInStage): string {
   const { prefix = "", kind, apps, more, moreRemoved, stage, on } = verdict;
   const places = listLocations(message, verdict);
-  // The version that runs again after a rollback must not read as the one that was rolled back.
+  // Without `before`, "shop 1.0 was rolled back" would name the version that runs again, so the version is dropped.
   const isRestoredVersion = (it: NamedApp) => message.event.endsWith("RolledBack") && it.before === undefined;
   const shown = apps.map((it) => {
     if (isRestoredVersion(it)) return stripAppVersion({ ...it, isRemoved: undefined });

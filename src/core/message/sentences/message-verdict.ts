@@ -138,8 +138,11 @@ export function isProblemAfterSuccess({ event, rollout, appUpdate }: Message): b
 }
 
 function getSuccessKind({ rollout, apps, endsFailure }: Message): VerdictKind {
-  if (rollout.clusters.total === 0 && apps?.listed[0]?.isRemoved !== true) return "withoutClusters";
-  const isChanged = rollout.changed && (apps?.isUnchanged !== true || apps.listed.some((it) => it.before !== undefined));
+  const isAppRemoval = apps?.listed[0]?.isRemoved === true;
+  if (rollout.clusters.total === 0 && !isAppRemoval) return "withoutClusters";
+  // Fleet's ids can change although no file that the clusters read has changed. Only a new version then counts as a change.
+  const hasOnlyNewIds = apps?.isUnchanged === true && apps.listed.every((it) => it.before === undefined);
+  const isChanged = rollout.changed && !hasOnlyNewIds;
   return isChanged || endsFailure === true ? "deployed" : "unchanged";
 }
 
@@ -148,9 +151,10 @@ function getProblemVerdict(message: Message): AppVerdict {
   const count = Math.min(rollout.clusters.failed, getMessageClusterCounts(message).total);
   const naming = { terms: getSourceTerms(message.gitRepo.name), apps: message.apps };
   const cause = (message.event === "GitRepoDegraded" ? buildDegradedSentence : buildFailureSentence)(rollout, naming);
+  // An edit outside git that took the app down is reported as a failure, and not as an edit.
   const isEdit = rollout.failure?.isDrift === true && message.appUpdate?.harm !== "down";
   if (isEdit) return { kind: "edited", count, cause };
-  // The apps may all be running, unless the Job has uninstalled some.
+  // After a failed Job the apps may all be running, so the verdict is only "blocked", unless the Job has uninstalled some.
   if (message.appUpdate?.harm === "blocked" && rollout.failure?.uninstalled === undefined)
     return {
       kind: "blocked",

@@ -23,10 +23,12 @@ export function findPreexistingFailure({
 }: Message): PreexistingFailureInfo | undefined {
   if (failure?.standingSinceMs === undefined) return undefined;
   const time = { sinceMs: failure.standingSinceMs, ...(failure.beganLater && { beganLater: failure.beganLater }) };
+  // The problem began after the commit arrived, and no change of the commit is unhealthy.
   if (failure.beganLater === true && failure.hasOpenChange !== true) return { ...time, change: "none" };
-  // While Fleet cannot apply the repository, nothing is known of the commit's own changes.
-  if (!applied || failure.kind === "bundle" || failure.hasOpenChange === true || blamed !== undefined)
-    return { ...time, change: "open" };
+  // While Fleet cannot apply the repository or update a bundle, nothing is known of the commit's own changes.
+  const isUnapplied = !applied || failure.kind === "bundle";
+  const reportsReplacedChanges = blamed !== undefined;
+  if (isUnapplied || failure.hasOpenChange === true || reportsReplacedChanges) return { ...time, change: "open" };
   if (failure.holdsChangeBack === true) return { ...time, change: "heldBack" };
   return { ...time, change: changed ? "deployed" : "none" };
 }

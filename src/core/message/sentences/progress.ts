@@ -80,6 +80,7 @@ function awaitsOnlyPaused(clusters: ClusterCounts): boolean {
 /** True if the sentence may name other clusters before the cause. The cause would then seem to be about those clusters. */
 function needsClusterName(cause: Reason, clusters: ClusterCounts): boolean {
   if (cause.cluster === "") return false;
+  // A check-in time belongs to one cluster, which must be named if several are not ready.
   if (cause.checkinMs !== undefined) return clusters.total - clusters.ready > 1;
   return clusters.offline + clusters.paused > 0 || clusters.failedNames.some((it) => it !== cause.cluster);
 }
@@ -118,8 +119,8 @@ function describeClusterGroups(rollout: MessageRollout): Sentence {
   const last = groups.at(-1);
   if (last === undefined || (last.isUpdating === true && last.count > limits.namesInDescriptionMax)) return { prefix };
   const singleClusterPrefix = last.isUpdating === true ? "" : capitalize(last.label);
-  const isOne = clusters.total === 1 && last.names.length === 1;
-  return { prefix, plainPrefix: isOne ? singleClusterPrefix : undefined, names: last.names, count: last.count };
+  const isSingleCluster = clusters.total === 1 && last.names.length === 1;
+  return { prefix, plainPrefix: isSingleCluster ? singleClusterPrefix : undefined, names: last.names, count: last.count };
 }
 
 /** What a pending commit is waiting for, for readers without access to the clusters; undefined if the counts are enough. */

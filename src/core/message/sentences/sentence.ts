@@ -39,6 +39,7 @@ export function formatSentence({ prefix, names = [], count = names.length, cause
   let start = prefix;
   for (let shown = Math.min(names.length, limits.namesInDescriptionMax); shown > 0; shown -= 1) {
     const withNames = `${prefix}: ${formatNameList(names, count, shown)}`;
+    // Several names are shown only with the whole cause, and so is any name before a Pod's cause.
     const causeLengthMin = shown > 1 || isFromPods ? max : errorInDescriptionMin;
     const reserved = reason === "" ? 0 : Math.min(countCodePoints(reason), causeLengthMin) + ": ".length;
     if (countCodePoints(withNames) + reserved > max) continue;

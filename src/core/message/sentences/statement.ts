@@ -56,12 +56,13 @@ function splitIntoClauses(statement: Statement): readonly Statement[] {
     if (it.isRemoved !== true) return "staying";
     return it.keepsResources === true ? "unmanaged" : "removed";
   });
-  const clearRemoved = (some: readonly NamedApp[]) => some.map((it) => ({ ...it, isRemoved: undefined }));
+  const unsetIsRemoved = (some: readonly NamedApp[]) => some.map((it) => ({ ...it, isRemoved: undefined }));
+  // If every listed app is removed, all further apps are counted as removed too.
   const unlistedRemoved = staying.length > 0 ? moreRemoved : more;
   const clauses: readonly Statement[] = [
     { ...statement, apps: staying, more: more - unlistedRemoved },
-    { ...statement, apps: clearRemoved(removed), more: unlistedRemoved, kind: "removedByChange" },
-    { ...statement, apps: clearRemoved(unmanaged), more: removed.length > 0 ? 0 : unlistedRemoved, kind: "unmanaged" },
+    { ...statement, apps: unsetIsRemoved(removed), more: unlistedRemoved, kind: "removedByChange" },
+    { ...statement, apps: unsetIsRemoved(unmanaged), more: removed.length > 0 ? 0 : unlistedRemoved, kind: "unmanaged" },
   ];
   return clauses.filter((it) => it.apps.length > 0);
 }

@@ -45,7 +45,9 @@ const joinedNamesMax = 8;
 function formatJoinedNames({ joined, appUpdate, apps, cluster, sharedUpdate }: Message): string {
   if (sharedUpdate !== undefined && cluster?.apps?.length)
     return ` · ${formatNameList(cluster.apps, cluster.appCount ?? 0, joinedNamesMax)}`;
-  if (joined === undefined || (apps?.more === undefined && !appUpdate?.server)) return "";
+  // The line about a failing server counts GitRepos, and names no app.
+  const namesAllApps = apps?.more === undefined && !appUpdate?.server;
+  if (joined === undefined || namesAllApps) return "";
   const names = joined.apps.map((it) => it.name);
   return ` · ${formatNameList(names, appUpdate?.count ?? 0, joinedNamesMax)}`;
 }
@@ -59,7 +61,8 @@ function formatSummarySubject({ gitRepo, cluster, target, joined, sharedUpdate }
   if (sharedUpdate !== undefined) return toOneLine(cluster?.namespace ?? gitRepo.namespace);
   const scope = target === "" ? "" : ` (${shortenName(target)})`;
   if (joined !== undefined && joined.gitRepoCount > 1) return `${toOneLine(gitRepo.namespace)}${scope}`;
-  if (gitRepo.name !== "" || cluster === undefined) return `${toOneLine(gitRepo.namespace)}/${toOneLine(gitRepo.name)}${scope}`;
+  const isClusterEvent = gitRepo.name === "" && cluster !== undefined;
+  if (!isClusterEvent) return `${toOneLine(gitRepo.namespace)}/${toOneLine(gitRepo.name)}${scope}`;
   return `cluster ${toOneLine(cluster.namespace)}/${shortenName(cluster.name)}${scope}`;
 }
 

@@ -49,6 +49,7 @@ export function buildEntryStatus(entry: Entry, context: EntryStatusContext): Own
   const unlessSuccess = (it: CommitState): OwnStatus => ({ ...it, overwrites: "unlessSuccess" });
   if (isEntrySuccessful(state)) return { ...toCommitState("success", { prefix: formatSuccess(entry) }), overwrites: "anything" };
   if (state.status === "open") return unlessSuccess(toCommitState("pending", buildPendingSentence(entry, context)));
+  // The other statuses that count as open are "failed" and "heldUp".
   if (isEntryOpen(state)) return { ...toCommitState("failure", buildProblemSentence(entry, context)), overwrites: "anything" };
   if (state.status === "rolledBack") return buildDepartureStatus(state);
   const details = { by, reason: state.reason };
@@ -56,6 +57,7 @@ export function buildEntryStatus(entry: Entry, context: EntryStatusContext): Own
   return unlessSuccess(buildLostChangeStatus(state.status === "reverted" ? "reverted" : "unconfirmed", details));
 }
 
+/** The status of a change that Fleet's commit no longer contains, after a rollback, a force-push, or a switch of branch. */
 function buildDepartureStatus({ commit, rollback, ready, total }: EntryState): OwnStatus {
   const how = rollback?.how ?? "rollback";
   if (how !== "rollback")
@@ -142,11 +144,11 @@ function buildPendingSentence(entry: Entry, { verdict, isCurrent }: EntryStatusC
   const { text: apps, isPlural } = fitSubject(entry, { commit: entry.commit, max: appsBeforeCauseMax, kind: "underWay" });
   // The status of an earlier commit has no current counts, because each new count would cost one write for each such commit.
   const { wait } = entry.state;
-  const later = wait
+  const earlierCommitSentence = wait
     ? toWaitSentence(wait)
     : { prefix: "Deploying with a later commit", cause: parseOptionalCause(entry.details.cause?.text) };
   if (isCurrent && !verdict.applied) return buildProgressSentence(verdict);
-  const sentence = toPlainSentence(isCurrent ? buildProgressSentence(verdict) : later);
+  const sentence = toPlainSentence(isCurrent ? buildProgressSentence(verdict) : earlierCommitSentence);
   const { prefix, names = [], cause } = applyAppNamesToSentence(sentence, entry.details.apps);
   if (prefix !== "") return { ...sentence, cause, prefix: apps === "" ? prefix : `${apps}: ${uncapitalize(prefix)}` };
   const { one, many } = verdictTexts.underWay.verb ?? {};
@@ -160,12 +162,15 @@ function hasSeveralApps({ details: { apps } }: Entry): boolean {
 
 function buildProblemSentence(entry: Entry, { verdict }: EntryStatusContext): Sentence {
   const { status, by, sharedWith, commit, jobError, isStalled } = entry.state;
-  if (status === "heldUp" && (by ?? jobError ?? isStalled) !== undefined) return buildBlockedSentence(entry.state);
+  // A change that is "heldUp" without a known blocker waits for a pre-existing failure, which is described below.
+  const hasKnownBlocker = (by ?? jobError ?? isStalled) !== undefined;
+  if (status === "heldUp" && hasKnownBlocker) return buildBlockedSentence(entry.state);
   const { failure, clusters, applied } = verdict;
   const found =
     failure === null ? { prefix: "", cause: parseOptionalCause(entry.details.cause?.text) } : buildFailureSentence(verdict);
   const shared = formatSharedWith(formatLandingNames(sharedWith));
   if (failure !== null && !applied && status === "failed") return { ...found, prefix: found.prefix + shared };
+  // Modified resources count as an edit outside git only if this change was deployed before.
   const isDrift = failure?.isOnlyModified === true && entry.firstSuccess !== undefined;
   const ownKind = isDrift ? "edited" : "failed";
   const kind = status === "heldUp" ? "failingSince" : ownKind;
@@ -207,6 +212,7 @@ function fitSubject(
   const { more = 0 } = apps;
   const names = listed.map(stripAppVersion);
   const versioned = apps.commit === commit ? [listed.map(stripPreviousVersion), listed.map(shortenAppVersion)] : [];
+  // `joinWithAnd` would only count some of these names, so the complete list is tried first.
   const hasMany = more === 0 && names.length > limits.namesInDescriptionMax + 1;
   const shortest = formatStatementSubject({ kind, apps: names.slice(0, 1), more: more + names.length - 1 });
   const forms = [

@@ -61,8 +61,9 @@ function describeFailed(message: Message): Sentence {
 
 /** "Blocked by …" if Fleet's Job fails for this commit as it did for an earlier commit; else undefined. */
 function describeBlockedByJob({ rollout: { failure, gitRepos } }: Message): Sentence | undefined {
-  if (failure?.kind !== "job" || failure.standingSinceMs === undefined || failure.causeCommit === undefined || gitRepos)
-    return undefined;
+  const isPreexistingJobFailure = failure?.kind === "job" && failure.standingSinceMs !== undefined;
+  // The status of a group of GitRepos counts its failed GitRepos instead.
+  if (!isPreexistingJobFailure || failure.causeCommit === undefined || gitRepos) return undefined;
   return buildBlockedSentence({ by: [shortenSha(failure.causeCommit)], jobError: summarizeError(failure.message) });
 }
 
@@ -117,6 +118,7 @@ function buildFailedStatus({ commit, hasFailed }: { commit: string; hasFailed: b
   const hasOnlyDrifted = message.rollout.failure?.isDrift === true && !hasFailed;
   if (hasOnlyDrifted)
     return toCommitState("failure", { prefix: `${formatDeployedWith(currentSha)}, then ${formatDrift(message.rollout)}` });
+  // A commit that is blamed only because it arrived with the cause, and did not fail itself, gets the general text below.
   const showsPreexistingFailure = findPreexistingFailure(message) !== undefined && (hasFailed || !isBeforeCause(commit, message));
   if (showsPreexistingFailure) return buildCommitStatus(viewAsCommit(commit, message));
   return toCommitState("failure", {

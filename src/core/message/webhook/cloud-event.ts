@@ -11,7 +11,8 @@ const sequenceDigits = 16;
  */
 export function serializeCloudEvent(message: Message, stream: string): string {
   const { gitRepo, cluster } = message;
-  const about = gitRepo.name === "" && cluster !== undefined ? cluster : gitRepo;
+  const isClusterEvent = gitRepo.name === "" && cluster !== undefined;
+  const about = isClusterEvent ? cluster : gitRepo;
   return JSON.stringify({
     specversion: "1.0",
     id: message.id,
@@ -30,6 +31,7 @@ function encodeUriPath(text: string): string {
   return text.split("/").map(encodeSegment).join("/");
 }
 
+/** RFC 3986 allows ":" in a path segment, but `encodeURIComponent` encodes it. */
 function encodeSegment(segment: string): string {
   return encodeURIComponent(segment.toWellFormed()).replaceAll("%3A", ":");
 }

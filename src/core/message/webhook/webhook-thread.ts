@@ -35,7 +35,8 @@ export function getThreadValues(
   thread: WebhookThread | undefined,
 ): RememberedValues | null {
   if (thread?.place !== hashThreadConfig(config)) return null;
-  return thread.commit === "" || thread.commit === getThreadCommit(message) ? thread.remembered : null;
+  const acceptsAnyCommit = thread.commit === "";
+  return acceptsAnyCommit || thread.commit === getThreadCommit(message) ? thread.remembered : null;
 }
 
 /** With `per: failure`, only a failure starts a thread. A recovery must not open an issue. */
