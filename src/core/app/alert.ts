@@ -27,7 +27,9 @@ interface AlertInputs {
 export function computeDesiredAlert(open: Alert | undefined, inputs: AlertInputs): Alert | undefined {
   const { bundle, health } = inputs;
   if (health.kind !== "failed") return open === undefined || isSeenHealthy(open, inputs) ? undefined : open;
+  // An outage is downgraded to an edit only after the app has run for the settle time on the clusters where it failed.
   const staysDown = open?.harm === "down" && health.harm === "edited" && !isSeenRunning(open, inputs);
+  // `before` is undefined if the open alert already counts for all clusters.
   const before = open === undefined ? [] : open.clusters;
   const failedNow = bundle.clusters().flatMap((it) => (it.status === "failed" ? toShortHash(it.key) : []));
   const clusters = [...new Set([...(before ?? []), ...failedNow])];
@@ -50,6 +52,7 @@ function isSeenRunning(open: Alert, { bundle, settleMs, timer }: AlertInputs): b
   return bundle.clusters().every((it) => !hasFailedOn(it, open) || timer.hasPassed(it.runningSinceMs + settleMs));
 }
 
+/** True if the alert lists the cluster, or has no list and so counts for all clusters. */
 export function hasFailedOn({ key }: BundleOnCluster, { clusters }: Alert): boolean {
   return clusters?.includes(toShortHash(key)) !== false;
 }

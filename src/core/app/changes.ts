@@ -24,6 +24,7 @@ export function createChangeFinder(
     (it) => it.bundles === undefined && ((isWritten && it.state.jobError === undefined) || it.pendingMatch === undefined),
   );
   const matched = new Set(changing.flatMap((it) => it.bundles ?? []));
+  // An entry for which Fleet's Job has failed reaches a bundle only if the Job has written that Bundle anyway.
   const hasReached = (entry: Entry, bundle: string) =>
     entry.state.jobError === undefined || (isWritten && byName.get(bundle)?.isSkipped !== true);
   const affectsBundle = (entry: Entry, bundle: string) =>

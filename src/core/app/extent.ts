@@ -36,6 +36,7 @@ export function computeExtent({ bundle, due, timer }: Omit<OpenFailure, "timing"
     .filter((it) => it.status === "failed" || it.crashLoopEndMs > timer.now)
     .filter((it) => !isOnlyEdited(it));
   return {
+    // A failure that names no cluster counts for all clusters of the bundle.
     clusterCount: Math.max(counted + offline, looping.length, countFailedClusters(bundle, due)) || bundle.clusterCount,
     hasOutage: clusters.some(showsOutage),
   };
@@ -64,6 +65,7 @@ export function hasSpread({ clusterCount: before = Infinity }: FailureExtent, bu
 
 /** An outage gets the error grace period, so that a Pod restart is not reported. */
 function hasNewOutage({ hasOutage }: FailureExtent, { bundle, due, timing, timer }: OpenFailure): boolean {
+  // `hasOutage` is undefined in a record of an earlier release. An outage is then not known to be new.
   if (hasOutage !== false || due.harm !== "down") return false;
   const graceMs = Math.max(timing.errorGraceMs, limits.errorGraceMinMs);
   return bundle.clusters().some((it) => showsOutage(it) && timer.hasPassed(it.outage.sinceMs + graceMs));

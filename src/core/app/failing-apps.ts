@@ -70,7 +70,9 @@ function computeBlockedSeries(open: readonly FailingApp[], { stageVerdicts, apps
   const hasProduction = stageVerdicts.some(
     ({ rollout }) => rollout.stages?.all.some((it) => it.isProduction) === true && isBlocked(rollout, false),
   );
-  const kept = hasProduction && open.every((it) => it.isProduction === false) ? [] : open.filter(isStillBlocked);
+  // If production is now blocked and every open series is non-production, new series replace them (see `FailingApp`).
+  const hasBecomeProduction = hasProduction && open.every((it) => it.isProduction === false);
+  const kept = hasBecomeProduction ? [] : open.filter(isStillBlocked);
   // A series whose target no longer exists may represent any stage.
   if (!kept.every(hasTarget)) return kept;
   const opened = stageVerdicts.flatMap(({ target, rollout, isOccupied }) => {
@@ -104,6 +106,7 @@ function computeBundleSeries(
   const labelled = instances.map((instance) => ({ instance, labels: buildSeriesLabels(instance, apps) }));
   const findOwnInstance = (it: FailingApp) =>
     labelled.find(({ labels }) => labels.target === it.target && labels.stage === it.stage)?.instance;
+  // A non-production series is replaced once its failure is in a production stage (see `FailingApp`).
   const isReplaced = (it: FailingApp) =>
     it.isProduction === false &&
     labelled.some(({ instance, labels }) => labels.isProduction === true && hasSeriesFailure(instance, it, findOwnInstance(it)));
@@ -132,8 +135,8 @@ function buildSeriesLabels({ target, rollout, bundle }: BundleInstance, apps: Ap
 }
 
 /**
- * True if the instance has the failure that the series represents. A failure without clusters belongs only to the series' `ownInstance`, if
- * that exists.
+ * True if the instance has the failure that the series represents. A failure without clusters belongs only to the series'
+ * `ownInstance`, if that exists.
  */
 function hasSeriesFailure(instance: BundleInstance, { clusters }: FailingApp, ownInstance = instance): boolean {
   const { bundle } = instance;
@@ -171,8 +174,8 @@ interface SeriesLocation {
 }
 
 /**
- * The next state of an open series; undefined if it is resolved. It stays open while `ownInstance` needs an alert, or while one of its
- * clusters is unhealthy.
+ * The next state of an open series; undefined if it is resolved. It stays open while `ownInstance` needs an alert, or while one
+ * of its clusters is unhealthy in another stage or target. A series without `clusters` counts for all clusters of its instance.
  */
 function updateSeries(series: FailingApp, { ownInstance, instances, timer }: SeriesLocation): FailingApp | undefined {
   const due = ownInstance && computeInstanceAlert(ownInstance, series, timer);

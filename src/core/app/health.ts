@@ -57,6 +57,7 @@ export function computeAppHealth(bundle: TargetBundle, rollout: Rollout): AppHea
   };
 }
 
+/** True if the app differs from git on the cluster, but all its resources exist and are ready (`runningSinceMs` is finite). */
 export function isOnlyEdited({ symptom, runningSinceMs }: BundleOnCluster): boolean {
   return symptom === "Modified" && runningSinceMs !== Infinity;
 }
@@ -70,6 +71,7 @@ export function isReduced(bundle: TargetBundle): boolean {
 export function getBlockingFailure(rollout: Rollout): Failure | null {
   const { failure } = rollout;
   if (failure === null || isGitRepoFailure(failure)) return failure;
+  // A missed deadline is attributed to an app only if that app has missed its own deadline. Other kinds always belong to an app.
   const isOfApp = failure.kind !== "deadline" || listFailedApps(rollout).some((it) => it.verdict.failure?.kind === "deadline");
   return isOfApp ? null : failure;
 }

@@ -151,13 +151,13 @@ function excludeUnchangedJobImages(
   bundles: readonly TargetBundle[],
   changed: readonly BundleChange[],
 ) {
-  const isOfJobs = ({ name }: Version) =>
+  const isUsedOnlyByJobs = ({ name }: Version) =>
     bundles.some((it) => it.record.jobImages?.includes(name)) &&
     bundles.every(
       ({ record, facts }) => record.jobImages?.includes(name) === true || !facts.versions?.some((it) => it.name === name),
     );
   const isChanged = ({ name }: Version) => changed.some(({ images }) => images?.some((it) => it.name === name));
-  return versions.filter((it) => it.kind !== "image" || !isOfJobs(it) || isChanged(it));
+  return versions.filter((it) => it.kind !== "image" || !isUsedOnlyByJobs(it) || isChanged(it));
 }
 
 interface VersionHistory extends Pick<AppListOptions, "previousTags" | "rollout"> {
@@ -174,13 +174,13 @@ function addVersion(app: NamedApp, versions: readonly Version[], history: Versio
   const primary = findPrimaryVersion(app.name, versions);
   // Only a version that replaced another counts. All versions of a new app are new, so none of them stands out.
   const component = versions.find((it) => findChangeTo(it)?.before && getVersionOwner(app.name, it) !== "");
-  const isOwnChange = primary !== undefined && (primary.kind === "pin" || findChangeTo(primary) !== undefined);
+  const prefersPrimary = primary !== undefined && (primary.kind === "pin" || findChangeTo(primary) !== undefined);
   // The only image in git may be that of a helper, such as a nightly Job. Its version is irrelevant to a change that did not
   // update it.
   const belongsToApp =
     primary !== undefined && (primary.kind === "chart" || primary.name === "" || filterByAppName(app.name, [primary]).length > 0);
   const fallback = belongsToApp ? primary : undefined;
-  const chosen = isOwnChange ? primary : (component ?? fallback);
+  const chosen = prefersPrimary ? primary : (component ?? fallback);
   if (chosen === undefined) return app;
   const shown = addVersionOwner(app.name, chosen, versions);
   if (shown === undefined) return app;

@@ -122,6 +122,12 @@ function guessGroupKeys(source: AppSource, foldersWithRevisions: ReadonlySet<str
   const word = findStageWord(words);
   const baseName = (word ? [...word.before, ...word.after] : words).join("-");
   const folders = paths.map((it) => findStageFolder(it)?.pattern ?? maskStageFolder(it, labels?.stage));
+  // Each property is one way in which GitRepos can be stages of one app, and is false if it does not apply to this GitRepo:
+  // - revisions: they read the same folders from different branches or pins.
+  // - folders: their folders differ only in a stage, as `shop/dev` and `shop/prod` do.
+  // - nameAndFolders, nameInRepository, name: their names are equal without the stage. The more certain the stage word is, the
+  //   less else they must share.
+  // - pattern: their names have a stage word in the same position, between the same words.
   const keys = {
     revisions: foldersWithRevisions.has(getFoldersKey(source)) && [getFoldersKey(source)],
     folders: folders.some((it) => it.includes("*")) && [...repository, folders.toSorted()],

@@ -184,6 +184,7 @@ function createShortNameResolver(sources: readonly BundleSource[]): (source: Bun
       const isTruncated = isTruncatedBundleName(name) && name.slice(0, -"-hash5".length).endsWith(shortName);
       const [longest = shortName, ...others] = isTruncated ? all.filter((it) => it.startsWith(shortName)) : [];
       const isUnique = byShortName.get(`${getSourceKey(source)} ${shortName}`)?.length === 1;
+      // The longer form cannot be used if another bundle of the same GitRepo already has it.
       const isTaken = longest !== shortName && byShortName.has(`${getSourceKey(source)} ${longest}`);
       const untruncated = others.every((it) => longest.startsWith(it)) ? longest : shortName;
       names.set(source, isTruncated && (!isUnique || isTaken) ? name : untruncated);

@@ -38,6 +38,7 @@ export function dropUnverifiedStages<
 >({ gitRepos, bundles }: Guesses<GitRepo, Bundle>): Guesses<GitRepo, Bundle> {
   const verified = new Set(bundles.flatMap(findVerifiedBundles));
   const bundlesByGitRepo = Map.groupBy(bundles.flat(), (it) => getSourceKey(it.source));
+  // The keys of the GitRepos that lose their guessed stage. A GitRepo keeps it if the stages of all its bundles are verified.
   const unstaged = new Set(
     gitRepos
       .flatMap(findUnverifiedGitRepos)
@@ -65,6 +66,7 @@ export function dropUnverifiedStages<
   };
 }
 
+/** True for a well-known non-production stage, such as `dev`. False for production, and for an unknown name. */
 function isBeforeProduction(stage = ""): boolean {
   return isProductionName(stage) === false;
 }

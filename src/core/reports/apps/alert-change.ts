@@ -27,11 +27,12 @@ const steps = {
 } as const;
 
 export interface AlertStep {
-  readonly step: (typeof steps)[Level][Level];
+  readonly step: (typeof steps)[AlertSeverity][AlertSeverity];
+  /** The alert that should be open now; undefined if none should be. */
   readonly due: Alert | undefined;
 }
 
-type Level = keyof typeof steps;
+type AlertSeverity = keyof typeof steps;
 
 export function computeAlertStep({ bundle, health, reported }: ComparedApp, { appRecords, timer }: AppReportContext): AlertStep {
   // An earlier release stored no `harm`. Such a record gets the current severity, so that an upgrade does not repeat an alert.
@@ -39,11 +40,11 @@ export function computeAlertStep({ bundle, health, reported }: ComparedApp, { ap
   const open = reported?.failure && { harm, clusters };
   const due = computeDesiredAlert(open, { bundle, health, settleMs: appRecords.rule.timing.settleMs, timer });
   // A failure that the rule has filtered out counts as new in each evaluation, because the rule may accept it later.
-  const step = steps[isUnreported && due !== undefined ? "none" : getAlertLevel(open)][getAlertLevel(due)];
+  const step = steps[isUnreported && due !== undefined ? "none" : getAlertSeverity(open)][getAlertSeverity(due)];
   return { step, due };
 }
 
-function getAlertLevel(alert: Alert | undefined): Level {
+function getAlertSeverity(alert: Alert | undefined): AlertSeverity {
   if (alert === undefined) return "none";
   return alert.harm === "edited" ? "edited" : "down";
 }
@@ -107,7 +108,7 @@ function hasFailedAgain(compared: ComparedApp, health: FailedHealth, context: Ap
   return hasOtherContent(compared) && (isCausedByLastChange(bundle, health) || hasOtherVersion());
 }
 
-/** The app's last change may have come with an earlier commit than Fleet's. */
+/** True if the failure is not pre-existing, or began with the app's last change, which may be older than Fleet's commit. */
 function isCausedByLastChange({ changedBy }: TargetBundle, { verdict: { failure } }: FailedHealth): boolean {
   return failure?.standingSinceMs === undefined || failure.causeCommit === changedBy;
 }
@@ -140,6 +141,7 @@ export function buildFailureChange(
     cause: change.cause,
     ...computeExtent(toOpenFailure(compared, due, context), verdict),
   };
+  // `isLater` means that no change of the app came with the failure, as when a node fails days after the deployment.
   const isLater = !isNew && !isAgain;
   const wasReported = reported?.failure?.harm === due.harm && reported.failure.isUnreported !== true;
   const isStillFailing = wasReported && isAgain && !isCausedByLastChange(bundle, health);
@@ -187,10 +189,12 @@ export function refreshFailureRecord(
   const hasSameContent =
     isRetried || (unrelated.length > 0 && unrelated.every((it) => getEntryHealthySinceMs(it, bundle) !== Infinity));
   const expected = previouslyExpected.filter((it) => isStillExpected(it, context));
+  // `stamp` is "" if Fleet had not shown the content when the failure was reported.
   const updatesFingerprint = hasSameContent || (failure.stamp === "" && health.kind === "failed");
   return {
     ...kept,
     stamp: updatesFingerprint ? getContentFingerprint(bundle) || failure.stamp : failure.stamp,
+    // These two steps need a message, so the recorded severity changes only with that message.
     harm: step === "escalate" || step === "downgrade" ? failure.harm : due.harm,
     ...(due.clusters && { clusters: due.clusters }),
     ...shrinkExtent(failure, toOpenFailure(compared, due, context)),
@@ -202,5 +206,6 @@ export function refreshFailureRecord(
 function isStillExpected(key: string, { appRecords, getBundle }: AppReportContext): boolean {
   const hasFailed = appRecords.byKey.get(key)?.record.failure !== undefined;
   const clusters = getBundle(key)?.clusters() ?? [];
-  return !hasFailed && clusters.some((it) => it.okMs === Infinity);
+  const isUnhealthy = clusters.some((it) => it.okMs === Infinity);
+  return !hasFailed && isUnhealthy;
 }

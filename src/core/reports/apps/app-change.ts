@@ -103,7 +103,9 @@ function hasOptionsFromFleet(
   { stream, rollout }: AppReportContext,
 ): boolean {
   const ran = before?.record.ran;
-  if (event !== "AppDeployed" || entries.length > 0 || ran === undefined || bundle.values !== undefined) return false;
+  if (event !== "AppDeployed" || entries.length > 0 || ran === undefined) return false;
+  // Helm values from git are part of the options, so a commit may have changed the options of such a bundle.
+  if (bundle.values !== undefined) return false;
   const isOfThisRollout = (it: Entry) => it.commit === rollout.key.commit && it.state.ms >= rollout.startedMs;
   return compareBundleFacts(ran, bundle.facts) === "options" && stream.ledger.entries.some(isOfThisRollout);
 }
@@ -114,16 +116,18 @@ export function refreshAppRecord(bundle: TargetBundle, context: AppReportContext
   const reported = findAppRecord({ bundle, context })?.record;
   if (reported === undefined || reported.isGone === true) return undefined;
   const { ran, failure, warning, underWay } = reported;
+  const runsSameContent = phase === "ready" && !hasNewContent(bundle, ran);
   // If a bundle was first observed unhealthy, or in the middle of a commit, its digest is known only later.
+  const isOnlyDigestMissing = ran?.revision === facts.revision && ran.digest === undefined;
+  // In these cases the bundle's facts describe the content that was already reported, so they can replace `ran`.
   const isCurrent =
-    (phase === "ready" && !hasNewContent(bundle, ran)) ||
-    (ran?.revision === facts.revision && ran.digest === undefined) ||
-    (facts.digest !== undefined && isOnlyForced({ bundle, reported }, context));
+    runsSameContent || isOnlyDigestMissing || (facts.digest !== undefined && isOnlyForced({ bundle, reported }, context));
   const isStable = isCurrent && phase === "ready" && (failure ?? underWay ?? warning) === undefined;
   const fields = {
     ...(isCurrent && { ...getIdentityFields({ bundle, context }), ran: facts }),
     ...(isStable && { landings: listPresentLandingIds(context.getEntries(facts.name)) }),
     ...(failure && { failure: refreshFailureRecord(compareApp(bundle, context), failure, context) }),
+    // `stamp` is "" if the warning was sent before Fleet showed the content.
     ...(warning?.stamp === "" && { warning: { ...warning, stamp: getContentFingerprint(bundle) } }),
   };
   const isSame = Object.entries(fields).every(([name, value]) =>
@@ -152,9 +156,11 @@ function detectSuccess(
   // A revert or a rollback fixes a problem by restoring the content that ran before, which does not count as new.
   const isReplaced = isProblemReplaced(compared, context);
   const endsWarning = isReplaced && reported?.failure === undefined && reported?.underWay === undefined;
-  if (!(isNew || endsAlert || endsWarning || reported?.underWay !== undefined)) return undefined;
+  const endsProblem = endsAlert || endsWarning;
+  const endsProgress = reported?.underWay !== undefined;
+  if (!isNew && !endsProblem && !endsProgress) return undefined;
   const isRolledBack = getDeployedEvent(context) === "AppRolledBack" && isReplaced;
-  const event = (endsAlert || endsWarning) && !isNew && !isRolledBack ? "AppRecovered" : getDeployedEvent(context);
+  const event = endsProblem && !isNew && !isRolledBack ? "AppRecovered" : getDeployedEvent(context);
   const change = explainRecovery(newAppChange(event, compared, context), compared, context);
   const entries = context.getEntries(bundle.facts.name);
   // If the alert stays open after this success, its later recovery must not be reported as a return to a previous version.
@@ -172,6 +178,7 @@ function detectProgress(compared: ComparedApp, context: AppReportContext): AppCh
   if (!isContentKnown(bundle, context) || isRetryOfFailure(compared, context)) return undefined;
   const fingerprint = bundle.facts.revision;
   const verdict = health.commitVerdict;
+  // undefined: nothing was reported about this content. "": AppDeploying was reported. Otherwise AppWaiting had this cause.
   const reportedCause = reported?.underWay?.stamp === fingerprint ? reported.underWay.cause : undefined;
   const cause = getWaitCause(verdict, reportedCause, context);
   const event = cause === "" ? "AppDeploying" : "AppWaiting";

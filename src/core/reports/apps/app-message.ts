@@ -43,7 +43,7 @@ export function buildAppMessage(changes: readonly AppChange[], { base, context, 
   const { pullRequests, pushes } = context === undefined ? { pullRequests: [], pushes: [] } : buildLandingFields(cited, context);
   const shown = context === undefined || first.event === "AppRemoved" ? undefined : buildShownRollout(changes, context);
   const harm = getChangeSeverity(first);
-  const own = pushes.find((it) => it.commit === base.commit);
+  const headPush = pushes.find((it) => it.commit === base.commit);
   const stage = apps.every((it) => it.stage === first.after.identity.stage) ? first.after.identity.stage : undefined;
   const message: Message = {
     ...base,
@@ -70,7 +70,7 @@ export function buildAppMessage(changes: readonly AppChange[], { base, context, 
     },
     pullRequests,
     ...(context && collectPushers(collectEntries(cited), rule, context.graph)),
-    ...(own && { commitText: { author: own.author, firstLine: own.firstLine } }),
+    ...(headPush && { commitText: { author: headPush.author, firstLine: headPush.firstLine } }),
     listsCulprits: first.event === "AppFailed",
   };
   const staged = setAcceptedStages(rule, message, listDistinctStages(changes.flatMap((it) => listRecordStages(it.after, rule))));
@@ -86,8 +86,8 @@ function buildListedStages(changes: readonly AppChange[], rule: Rule): Pick<AppU
 }
 
 /**
- * A message without versions names the stages that its rule has accepted. If its target or its apps name one, that is needed only
- * for an app which has left a part of the stage.
+ * Adds the stages that the rule has accepted to a message without versions. If the message's target or apps already name a stage,
+ * the stages are added only if an app was removed from some of a stage's clusters, and not from all.
  */
 function addStageNames(message: Message, context: AppReportContext | undefined): Message {
   const { event, apps, target, stages = [] } = message;
@@ -127,6 +127,7 @@ function buildLandingFields(
 ): Pick<Message, "pullRequests"> & Pick<AppUpdate, "pushes"> {
   const entries = collectEntries(changes);
   const nonBlocking = { ...graph, pullRequest: (number: number) => giveUpIfPending(graph.pullRequest(number)) };
+  // An entry with the number 0 is a push without a pull request.
   const commits =
     entries.length > 0 ? entries.flatMap((it) => (it.number === 0 ? it.commit : [])) : changes.map((it) => it.changedBy);
   return {

@@ -89,7 +89,8 @@ export function closeFinishedAppStreams(appRecords: AppRecords, timer: WakeTimer
   // Records are saved within `acknowledgementFlushMs`. An unsaved change that may wait longer is about something else.
   const isStored = ({ key }: StreamState) => {
     const { saving = null, dirtySinceMs = Infinity, flushMs = 0, isUrgent = false } = state.deliveryByStream.get(key) ?? {};
-    return saving === null && !isUrgent && (dirtySinceMs === Infinity || flushMs > acknowledgementFlushMs);
+    const mayHaveUnsavedRecords = dirtySinceMs !== Infinity && flushMs <= acknowledgementFlushMs;
+    return saving === null && !isUrgent && !mayHaveUnsavedRecords;
   };
   for (const stream of appStreams) {
     if (stream.queue.length > 0 || listUnsettledRecords(appRecords, stream).length > 0) continue;
@@ -102,6 +103,7 @@ export function closeFinishedAppStreams(appRecords: AppRecords, timer: WakeTimer
     if (isStored(own) && now > stream.sequence * 1_000) closeStream(state, stream, now);
     else timer.hasPassed(now + releasePauseMs);
   }
+  // The record of a removed app only overrides older records in app streams, so it is dropped once no app stream is left.
   const gone = appStreams.length > 0 ? [] : [...appRecords.byKey].flatMap(([key, it]) => (it.record.isGone === true ? key : []));
   if (gone.length > 0) putAppRecords(own, [], gone);
 }

@@ -19,23 +19,30 @@ import { queueBatch } from "./queue-batch.ts";
 import type { TargetBundle } from "../../verdict/rollout.ts";
 import { wholeGitRepo } from "../../verdict/empty-values.ts";
 
-/** The change for a record that no longer has an app instance; undefined while Fleet is still removing the app. */
+/**
+ * The AppRemoved for a record; undefined while Fleet is still removing the app. Call this only for a record whose bundle is no
+ * longer in the record's stage, that is, whose key is not in the result of `collectAppInstances`.
+ */
 export function detectAppRemoval(before: RecordInStream, context: AppReportContext): AppChange | undefined {
   const { rollout, targetBundles, isAdmitted } = context;
   const { identity, clusterStage = "", isGone, landings } = before.record;
   const { byName, isSettled } = targetBundles;
-  if (isGone === true || identity.bundle === wholeGitRepo || !isAdmitted) return undefined;
+  if (isGone === true || identity.bundle === wholeGitRepo) return undefined;
+  // While the order of Fleet's commit is unknown, the app may only be missing from an outdated commit.
+  if (!isAdmitted) return undefined;
   const bundle = byName.get(identity.bundle);
-  const hasLeftStage = bundle?.isOnTarget === true && bundle.isKnown && !targetBundles.leaving.has(identity.bundle);
-  if (!hasLeftStage && !hasLeftTarget(identity.bundle, rollout)) return undefined;
-  // The app is not uninstalled if its clusters have only left the target, or if its folder has moved and it runs as another bundle.
-  const isMoved = () =>
+  const isInOtherStage = bundle?.isOnTarget === true && bundle.isKnown && !targetBundles.leaving.has(identity.bundle);
+  if (!isInOtherStage && !hasLeftTarget(identity.bundle, rollout)) return undefined;
+  const runsAsOtherBundle = () =>
     [...byName.values()].some((it) => it.isOnTarget && it.isChanged && isSameApp(context.getIdentity(it.record), identity));
-  const isStageGone = hasLeftStage && rollout.stages?.hasCluster(clusterStage) !== true;
-  const isStillInstalled = bundle === undefined ? isMoved() : isStageGone || haveClustersLeft(bundle, before.record);
+  const isStageEmpty = isInOtherStage && rollout.stages?.hasCluster(clusterStage) !== true;
+  // Nothing was uninstalled if the app's folder has moved, or if its clusters are now in another stage or target.
+  const isStillInstalled =
+    bundle === undefined ? runsAsOtherBundle() : isStageEmpty || isRemovedWithoutBundleChange(bundle, before.record);
   const findMove = (entry: Entry) => findFolderMove(entry, { gitRepo: rollout.gitRepo.name, bundle: identity.bundle });
   // If Fleet's Job fails for the move, no landing is matched to any bundle.
   const moving = context.stream.ledger.entries.filter((it) => findMove(it) !== undefined);
+  // The message cites at most one landing: the last unreported one, and preferably a move of the app's folder.
   const entries = [...context.getEntries(identity.bundle), ...moving]
     .filter((it) => !landings.includes(getEntryId(it)) && !isEntryAbsent(it))
     .slice(-1);
@@ -50,7 +57,8 @@ export function detectAppRemoval(before: RecordInStream, context: AppReportConte
   };
 }
 
-function haveClustersLeft({ facts, isUntargeted }: TargetBundle, { ran }: ReportedAppRecord): boolean {
+/** True if no commit has removed the app from its clusters, so the clusters themselves must have left the stage or target. */
+function isRemovedWithoutBundleChange({ facts, isUntargeted }: TargetBundle, { ran }: ReportedAppRecord): boolean {
   return isUntargeted || facts.revision === ran?.revision;
 }
 
@@ -69,6 +77,7 @@ function buildRemovalChange(before: RecordInStream, { isUninstalled }: { readonl
 interface StreamClosure {
   readonly stream: StreamState;
   readonly rule: Rule | null;
+  /** removed: the GitRepo is deleted. vacant: it has no cluster in the target. unreported: the destination or target is gone. */
   readonly reason: "removed" | "vacant" | "unreported";
 }
 

@@ -75,6 +75,7 @@ export interface AppChange {
   >;
 }
 
+/** True if the change ends this app's failure. Other apps of the same alert may still fail. */
 export function endsOwnFailure({ before, after }: AppChange): boolean {
   return before?.record.failure !== undefined && after.failure === undefined;
 }
@@ -114,8 +115,9 @@ export function getIdentityFields({
   const own = rollout.stages?.listForBundle(identity.bundle) ?? [];
   // A bundle without clusters, such as a new one that Fleet cannot process, may be meant for any stage.
   const found = own.length > 0 || identity.stage !== undefined ? own : (rollout.stages?.all ?? []);
-  const plain = found.length === 1 ? resolveStage({ target: appRecords.rule.target, named: identity.stage }) : undefined;
-  const stages = found.length === 0 || isSameValue(found[0], plain) ? undefined : found;
+  // `stages` is omitted if `listRecordStages` can derive it from the target and the identity.
+  const derived = found.length === 1 ? resolveStage({ target: appRecords.rule.target, named: identity.stage }) : undefined;
+  const stages = found.length === 0 || isSameValue(found[0], derived) ? undefined : found;
   return { identity, clusterStage: clusterStage || undefined, stages };
 }
 

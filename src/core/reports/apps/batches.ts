@@ -28,7 +28,10 @@ export interface ChangeBatch {
   readonly expected: readonly AppChange[];
 }
 
-/** The folders of two stages are two bundles, and each has an alert of its own. A change of both can still be one message. */
+/**
+ * These events are batched separately for each stage folder, such as `dev/shop` and `prod/shop`, because each folder is a bundle
+ * with its own alert. Other events about both folders can share a message.
+ */
 const problemEvents: ReadonlySet<AppEvent> = new Set<AppEvent>(["AppFailed", "AppWarning", "AppRecovered"]);
 
 export function groupIntoBatches(changes: readonly AppChange[]): readonly ChangeBatch[] {
@@ -98,10 +101,12 @@ export class BatchWindow {
   isDue(batch: ChangeBatch, { awaitsDetails }: { readonly awaitsDetails: boolean }): boolean {
     const { event, changes, expected } = batch;
     const isUrgent = event === "AppFailed" || event === "AppWarning";
+    // A problem waits for the expected apps only if they are so many that they would share an alert.
     const awaitsOthers = expected.length > 0 && (!isUrgent || isMassFailure(batch));
     const isComplete = !awaitsDetails && !awaitsOthers && changes.every((it) => it.timing === "due");
     const isOfSameApp = (other: AppChange) => changes.some((it) => it.after.identity.bundle === other.after.identity.bundle);
-    if (isComplete && !(event === "AppWarning" && expected.some(isOfSameApp))) return true;
+    const awaitsOtherStages = event === "AppWarning" && expected.some(isOfSameApp);
+    if (isComplete && !awaitsOtherStages) return true;
     const sinceMs = changes.reduce((ms, it) => Math.min(ms, this.markWaiting(getWaitKey(event, it))), Infinity);
     return this.#timer.hasPassed(sinceMs + (isComplete ? otherStagesMs : batchWaitMs));
   }

@@ -25,7 +25,7 @@ export interface ComparedApp {
   readonly before: RecordInStream | undefined;
   /** The record in `before`, unless the app was removed. */
   readonly reported: ReportedAppRecord | undefined;
-  /** True if the bundle's content differs from the content that was last healthy. */
+  /** True if the bundle's content differs from the content that was last healthy, and not only by a forced sync. */
   readonly isNew: boolean;
 }
 
@@ -90,12 +90,12 @@ export function newAppChange(event: AppEvent, compared: ComparedApp, context: Ap
     cause,
     timing: "due",
     entries,
-    changedBy: isNew ? getUnlistedCommit(bundle, context) : "",
+    changedBy: isNew ? getCommitToCite(bundle, context) : "",
   };
 }
 
-/** The commit that has changed the bundle; "" if the ledger has its files and they only affect other apps. */
-function getUnlistedCommit({ changedBy, facts }: TargetBundle, { stream }: AppReportContext): string {
+/** The commit that has changed the bundle; "" if the ledger shows that the commit's files only affect other apps. */
+function getCommitToCite({ changedBy, facts }: TargetBundle, { stream }: AppReportContext): string {
   const affectsOnlyOthers = (it: Entry) => it.impact === "none" || it.bundles?.includes(facts.name) === false;
   return stream.ledger.entries.some((it) => it.commit === changedBy && affectsOnlyOthers(it)) ? "" : changedBy;
 }
@@ -107,7 +107,8 @@ function listUnreportedEntries(
   { bundle, reported }: Pick<ComparedApp, "bundle" | "reported">,
   { getEntries, targetBundles, rollout }: AppReportContext,
 ): readonly Entry[] {
-  // A landing that is not matched to bundles counts for all apps that existed when it came.
+  // A landing that is not matched to bundles counts for all apps that existed when it came. In a GitRepo of one bundle no landing
+  // is matched, and all of them count for that bundle.
   const isNewApp = reported?.ran === undefined && targetBundles.byName.size > 1;
   const isArriving = ({ introducedBy, state }: Entry) =>
     introducedBy === bundle.changedBy || state.status === "open" || state.ms >= rollout.startedMs;
@@ -126,8 +127,8 @@ function computeCauseKey(event: AppEvent, { bundle, health, isNew }: ComparedApp
   const changeKey = entries.map(getEntryId).join() || bundle.changedBy;
   if (event !== "AppFailed" && event !== "AppWarning") return changeKey;
   const unhealthy = bundle.clusters().filter((it) => it.symptom !== undefined);
-  const isOfCapacity = event === "AppWarning" && unhealthy.length === 0;
-  const affected = isOfCapacity ? bundle.clusters().filter((it) => it.reduced !== undefined) : unhealthy;
+  const isAboutUnavailablePods = event === "AppWarning" && unhealthy.length === 0;
+  const affected = isAboutUnavailablePods ? bundle.clusters().filter((it) => it.reduced !== undefined) : unhealthy;
   const symptoms = affected.map(({ key, symptom }) => `${key} ${symptom}`);
   const cause = isNew ? changeKey : `on ${toShortHash(symptoms.sort().join())}`;
   // A manual edit never shares an alert with an outage.

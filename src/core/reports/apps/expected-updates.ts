@@ -19,7 +19,8 @@ import { getGitRepoApp } from "../../app/name.ts";
 import { hasSpread } from "../../app/extent.ts";
 import { stallCause } from "./git-repo-failure.ts";
 
-// Publishes the updates that a GitRepo expects to its siblings, so that their messages wait only if that can save a message.
+// Stores a forecast in the GitRepo's stream: the app events that it may soon report, and how far it is on its branch. A queued
+// message of another GitRepo waits only if a forecast shows that a message with the same cause may follow (sibling-wait.ts).
 
 /** A GitRepo that polls less often is unlikely to get a commit while a sibling's message waits. */
 const pollingMaxMs = 60_000;
@@ -82,6 +83,7 @@ function getBranchPosition({ stream, rollout, targetBundles, appRecords }: AppRe
   const { gitRepo, key } = rollout;
   const { isWritten, isComplete, isSettled } = targetBundles;
   const isApplied = isSettled || (isWritten && isComplete) || getBlockingFailure(rollout) !== null;
+  // Once Fleet has applied the commit and the git host has responded, the forecast contains all updates of that commit.
   const isShown = isApplied && !isWaitingForHost(stream);
   const polls = !gitRepo.pollingDisabled && gitRepo.revision === "" && gitRepo.pollingIntervalMs <= pollingMaxMs;
   return {
@@ -107,9 +109,11 @@ function listPossibleUpdates({ bundle, context }: AppInstance): readonly Possibl
   const hasSymptom = unhealthyCount > 0;
   const isBlocked = clusters.some((it) => it.status === "paused" || it.status === "offline");
   const isUnderWay = isNew && health.kind === "deploying" && !isBlocked;
-  const mayFail = hasSymptom || (isUnderWay && clusters.some((it) => it.okMs === Infinity));
+  const isHealthyEverywhere = clusters.every((it) => it.okMs !== Infinity);
+  const mayFail = hasSymptom || (isUnderWay && !isHealthyEverywhere);
+  const hasNewProblem = bundle.problem?.isPreexisting === false;
   const table: readonly (readonly [AppEvent, boolean])[] = [
-    [getDeployedEvent(context), isUnderWay && bundle.problem?.isPreexisting !== false],
+    [getDeployedEvent(context), isUnderWay && !hasNewProblem],
     [
       "AppFailed",
       mayFail && (reported?.failure === undefined || isUnderWay || hasSpread(reported.failure, bundle, unhealthyCount)),

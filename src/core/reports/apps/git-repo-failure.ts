@@ -24,10 +24,10 @@ export const stallCause = { cause: `${causePrefix} stall`, server: "" } as const
 
 /**
  * Finds the start or the end of a failure that no bundle is blamed for, such as a failure of Fleet's Job. Such a failure is
- * recorded under the bundle name "". The apps that run meanwhile keep their own records.
+ * recorded under `wholeGitRepo`. The apps that run meanwhile keep their own records.
  */
 export function detectGitRepoChange(context: AppReportContext): AppChange | undefined {
-  const before = context.appRecords.byKey.get("");
+  const before = context.appRecords.byKey.get(wholeGitRepo);
   const failure = getBlockingFailure(context.rollout);
   if (!context.isAdmitted) return undefined;
   return failure === null ? detectGitRepoRecovery(before, context) : detectGitRepoFailure(failure, before, context);
@@ -61,17 +61,18 @@ function detectGitRepoFailure(
   const { ledger } = context.stream;
   const reported = getOpenAlertRecord(before);
   const fingerprint = getFailureFingerprint(failure, context);
-  if (reported !== undefined && (fingerprint === "" || fingerprint === reported.failure?.stamp)) return undefined;
+  const isBrokenByOtherCommit = fingerprint !== noCauseCommit && fingerprint !== reported?.failure?.stamp;
+  if (reported !== undefined && !isBrokenByOtherCommit) return undefined;
   const blocking = ledger.entries.filter(isBlamedForJob);
   const unreported = blocking.filter((it) => reported?.landings.includes(getEntryId(it)) !== true);
   const isBlameless = isNoChangeToBlame(ledger, rollout);
-  const isKnown = isBlameless || (blocking.length > 0 && ledger.commit === rollout.key.commit);
+  const isBlameKnown = isBlameless || (blocking.length > 0 && ledger.commit === rollout.key.commit);
   // The Job's error also changes when one of several broken folders is fixed, or a server returns a different response.
   const isSameBlame = isBlameless ? reported?.landings.length === 0 : unreported.length === 0;
-  if (isKnown && isSameBlame) return undefined;
+  if (isBlameKnown && isSameBlame) return undefined;
   // Until the ledger has caught up, the landings of the commit that broke the Job are used as the culprits.
   const entries =
-    isKnown || unreported.length > 0 ? unreported : findEntriesIntroducedBy(fingerprint || rollout.key.commit, context);
+    isBlameKnown || unreported.length > 0 ? unreported : findEntriesIntroducedBy(fingerprint || rollout.key.commit, context);
   const apps = listUnreadableApps(entries, context);
   const identity = reported === undefined ? selectBlamedApp(apps, context) : reported.identity;
   const { cause, server } = computeFailureCause(failure, { entries, identity });
@@ -80,7 +81,7 @@ function detectGitRepoFailure(
     cause,
     ...(server !== undefined && { details: { server } }),
     entries,
-    changedBy: isKnown ? "" : fingerprint,
+    changedBy: isBlameKnown ? "" : fingerprint,
     event: "AppFailed",
     after: buildNextRecord(before, {
       identity,
@@ -145,9 +146,11 @@ function selectBlamedApp(changed: readonly AppIdentity[], context: AppReportCont
   const { appRecords, rollout, targetBundles, getIdentity } = context;
   const [only, ...others] =
     targetBundles.byName.size === 1 ? [...targetBundles.byName.values()].map((it) => getIdentity(it.record)) : changed;
-  const isOwn =
+  const namesOneApp =
     only !== undefined &&
     others.length === 0 &&
     mayAcceptApp(appRecords.rule, { identity: only, stages: getBlockedStages(context) }, { type: "AppFailed" });
-  return isOwn ? { ...only, bundle: wholeGitRepo } : { bundle: wholeGitRepo, ...getGitRepoApp(rollout.gitRepo), namespace: "" };
+  return namesOneApp
+    ? { ...only, bundle: wholeGitRepo }
+    : { bundle: wholeGitRepo, ...getGitRepoApp(rollout.gitRepo), namespace: "" };
 }

@@ -29,7 +29,7 @@ export function mayHaveMoved({ before, after, context, details }: AppChange): bo
 /** The alert that is open at the pager for this outage; undefined if there is none. */
 export function takeOverAlert(state: DeliveryState, opening: AlertOpening): SharedAlert | undefined {
   const { config } = opening.rule;
-  // An issue belongs to the thread of one stream.
+  // A webhook with `followUp`, such as an issue tracker, keeps its issue in one stream's thread, which cannot be taken over.
   if (!isWebhook(config) || config.followUp !== null) return undefined;
   const others = listStreamsAtPager(state, opening).filter((it) => isAppStream(it.identity));
   // The stream itself counts if the app has come back before its resolve was sent.
@@ -38,6 +38,7 @@ export function takeOverAlert(state: DeliveryState, opening: AlertOpening): Shar
       [opening.stream, ...others].find((it) => waitsToResolve(it, change)) ?? others.find((it) => hasAlertOpen(it, change)),
   );
   const [previous] = previousStreams;
+  // If one of the apps has no open alert, its failure is new and must page.
   if (previous === undefined || previousStreams.includes(undefined)) return undefined;
   const resolve = previous.queue[0]?.appUpdate;
   if (resolve?.mayHaveMoved === true && resolve.cause !== undefined)
@@ -63,6 +64,7 @@ export function avoidTakenKey(state: DeliveryState, part: HeadMessage): SharedAl
   return isTaken ? newUnsharedAlert(part) : undefined;
 }
 
+/** True if the stream's next message is an unsent resolve of this app's failure, queued because the app may have moved. */
 function waitsToResolve({ queue, head }: StreamState, { after }: AppChange): boolean {
   const resolve = queue[0]?.appUpdate;
   if (resolve?.mayHaveMoved !== true || head.sentMs > 0) return false;

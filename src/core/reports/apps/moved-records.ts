@@ -18,6 +18,7 @@ import { getContentFingerprint } from "./compared-app.ts";
 /** Moves the reported state of each bundle to the instances that now have its clusters. */
 export function moveRecords(instances: ReadonlyMap<string, AppInstance>, whole: AppReportContext): void {
   const { byKey } = whole.appRecords;
+  // A bundle may have moved if one of its records has no instance or has a failure, or if one of its instances has no record.
   const toCheck = new Set<string>();
   for (const [key, { record }] of byKey)
     if (record.isGone !== true && (!instances.has(key) || record.failure !== undefined)) toCheck.add(record.identity.bundle);
@@ -73,8 +74,8 @@ function moveBundleRecords(
   const store = (record: ReportedAppRecord, { stream }: RecordInStream) =>
     storeAppRecords(appRecords, { records: [record], into: stream }, timer.now);
   const newInstances = instances.filter((instance) => previousRecords.every((it) => it.instance !== instance));
-  // A stage that still has clusters was not renamed: a commit may have removed the bundle from it. But an app that gets its own
-  // stage, as when its sibling is added, leaves the stages of all its clusters.
+  // A stage that still has clusters was not renamed: a commit may have removed the bundle from it. But an app that gets a stage
+  // from its name or folder, as when `shop-prod` is added next to `shop-test`, leaves the stages of all its clusters.
   const hasOwnStage = newInstances.some((it) => getIdentityFields(it).identity.stage !== undefined);
   const isRenamed = ({ instance, record: { clusterStage } }: PreviousRecord) =>
     clusterStage === undefined || (instance === undefined && (hasOwnStage || rollout.stages?.hasCluster(clusterStage) !== true));
@@ -105,8 +106,9 @@ function buildFirstRecord(instance: AppInstance, { previous, siblings, newInstan
   const { facts, isChanged, isApplied } = instance.bundle;
   const [cluster] = instance.bundle.clusters();
   const reported = previous === undefined ? siblings.map((it) => it.record) : [previous];
-  const isReported =
-    reported.some((it) => it.ran?.revision === facts.revision) && (previous !== undefined || !isChanged || isApplied);
+  // A stage that has no previous record, and is still applying a change, must report that change itself.
+  const awaitsOwnOutcome = previous === undefined && isChanged && !isApplied;
+  const isReported = !awaitsOwnOutcome && reported.some((it) => it.ran?.revision === facts.revision);
   const ran = isReported ? facts : previous?.ran && cluster && getClusterFacts(previous.ran, cluster);
   // A progress message or a warning needs a closing message from at least one instance.
   const shouldInherit = (isAffected: (it: AppInstance) => boolean) =>
@@ -154,11 +156,12 @@ function transferFailure(previous: PreviousRecord, { instances, store }: Transfe
   return remaining === undefined ? failure : { ...failure, clusters: remaining };
 }
 
+/** The other instances that now have clusters of the record's failure, each with the hashes of those clusters. */
 function findSuccessors({ record: { failure }, instance: own }: PreviousRecord, instances: readonly AppInstance[]) {
   const others = instances.filter((it) => it !== own);
   const failed = failure?.clusters;
   if (failed === undefined) {
-    // Such a failure counts for all clusters of its instance, so it moves only if that instance is gone.
+    // A failure without clusters counts for all clusters of its instance, so it moves only if that instance is gone.
     if (own !== undefined) return [];
     const unhealthy = others.filter((it) => it.bundle.phase !== "ready");
     const successors = unhealthy.length > 0 ? unhealthy : others.slice(0, 1);

@@ -49,6 +49,7 @@ export function queueBatch(appRecords: AppRecords, options: BatchOptions, now: n
   storeAppRecords(appRecords, { records: rejected.flatMap(buildUnreportedRecord) }, now);
   for (const routed of groupByRoute(accepted, { ...options, rule })) {
     const opensAlerts = batch.event === "AppFailed" && routed.every((it) => it.isUpdate !== true);
+    // Each newly failing app gets its own alert, unless many apps fail together, or an open alert already expects these apps.
     const isShared =
       !opensAlerts || isMassFailure({ changes: routed, expected: batch.expected }) || findExpectingAlert(appRecords, routed);
     const groups = isShared ? [routed] : Map.groupBy(routed, (it) => it.after.identity.bundle).values();
@@ -60,6 +61,7 @@ export function queueBatch(appRecords: AppRecords, options: BatchOptions, now: n
 /** False if the rule rejects the change regardless of its message, so the change need not wait for other apps or the git host. */
 export function mayReportChange(rule: Rule, change: AppChange): boolean {
   const { event, before, after, details } = change;
+  // The receiver has an open alert or a progress message about the app, which this change may have to close.
   if (before !== undefined && isAppUnsettled(before.record)) return true;
   // An app that never ran here, or that is only reported elsewhere now, gets no AppRemoved.
   if (event === "AppRemoved" && (before?.record.ran === undefined || details?.removal === "unreported")) return false;
@@ -79,9 +81,11 @@ function needsFilter({ when }: Rule, { event, before }: AppChange): boolean {
 
 /** The record of a change that the rule rejects, if it needs one. */
 export function buildUnreportedRecord({ event, before, after }: AppChange): readonly ReportedAppRecord[] {
+  // `warning` and `underWay` mean that a message was sent, so a rejected change must not set them.
   if (event === "AppWarning") return [];
   if (after.underWay !== undefined && after.underWay !== before?.record.underWay) return [];
   if (after.failure === undefined) return [after];
+  // A new failure is marked as unreported. If the app already has a failure, that record stays as it is.
   return before?.record.failure === undefined ? [{ ...after, failure: { ...after.failure, isUnreported: true } }] : [];
 }
 
@@ -91,12 +95,14 @@ function queueChanges(appRecords: AppRecords, options: BatchOptions, now: number
   const stream = selectAppStream(appRecords, batch);
   attachGitRepo(stream, base.gitRepo);
   attachRule(stream, toAppStreamRule(rule));
-  // An app's messages keep their order, so another stream must have sent its last one first.
+  // An app's messages keep their order. While its previous stream has a queued message, nothing is queued or recorded here, and
+  // a later evaluation finds the change again. The queued message stops waiting for its siblings.
   const others = batch.changes.flatMap(({ before }) => (before && before.stream !== stream ? before.stream : []));
   const unsent = others.filter((it) => isAppStream(it.identity) && it.queue.length > 0);
   for (const other of unsent) setSiblingWait(other, undefined);
   if (unsent.length > 0) return [];
   const hasAlert = () => listUnsettledRecords(appRecords, stream).some((it) => it.failure !== undefined);
+  // These three values describe the alert before this batch, so they must be computed before `storeAppRecords`.
   const opensAlert = !hasAlert();
   const escalated = isEscalated(appRecords, stream, batch.changes);
   const isWorse = !escalated && worsensAlert(appRecords, stream, batch.changes);

@@ -90,6 +90,7 @@ export function reportApps(
   for (const appStream of appRecords.appStreams) {
     if (appStream.gitRepoUid !== gitRepo.uid) attachGitRepo(appStream, gitRepo);
     applyStreamRule(state, { stream: appStream, rule: toAppStreamRule(rule) }, now);
+    // If the destination has become a pager, its open failures have paged nobody, and are reported again.
     if (needsToPage(appStream, rule))
       storeAppRecords(appRecords, { records: listUnsettledRecords(appRecords, appStream).map(markUnreported) }, now);
   }
@@ -150,6 +151,7 @@ function advanceAppsCommit(
   const awaitsGitSinceMs = Math.min(stream.awaitsGitSinceMs, stream.appWaits?.get("order") ?? Infinity);
   const timedGraph = addGitDeadline(graph, { stream: { guessed, awaitsGitSinceMs }, rule }, timer.now);
   const relation = createCommitOrder({ rule, rollout, journal }, timedGraph);
+  // `apps.commit` is "" until the first commit is admitted.
   const seen = apps.commit === "" ? [] : [{ epoch: 0, commit: apps.commit }];
   const admission = admitCommit({ seen, candidate: { commit, wanted: rollout.wanted } }, (base) => relation(base, commit));
   if (admission.kind === "awaitGit") {
@@ -180,13 +182,15 @@ function initializeRecords(
     const { facts, isOnTarget, isChanged, isApplied } = bundle;
     const before = findAppRecord(instance);
     const isUnderWay = isChanged && !isApplied && computeAppHealth(bundle, context.rollout).kind !== "failed";
-    if (!isOnTarget || isUnderWay || (before !== undefined && before.record.isGone !== true)) return [];
+    const hasRecord = before !== undefined && before.record.isGone !== true;
+    if (!isOnTarget || isUnderWay || hasRecord) return [];
     return buildNextRecord(before, {
       ...getIdentityFields(instance),
       ran: facts,
       landings: context.getEntries(facts.name).map(getEntryId),
     });
   });
+  // This defines `stream.apps` even if there are no records, so that the next evaluation does not count as the first.
   putAppRecords(stream, []);
   storeAppRecords(appRecords, { records, into: stream }, now);
   // After a restart without the records, the apps of a new GitRepo would look old.
@@ -223,10 +227,11 @@ function reportChanges(
     markUnsaved(appRecords.state, context.stream, { isUrgent: false, now: timer.now });
     return queueBatch(appRecords, { batch, base, context, beganMs: batchWindow.getStartMs(batch) }, timer.now);
   });
-  const isUnreported = ({ after, before }: AppChange) =>
+  // `queueBatch` has stored a newer record for each queued change. A change whose record has the old serial is still waiting.
+  const isStillWaiting = ({ after, before }: AppChange) =>
     appRecords.byKey.get(getAppRecordKey(after))?.record.serial === before?.record.serial &&
     before?.record.failure?.isUnreported !== true;
-  publishExpectedUpdates(context, { instances: all, updates: updates.filter(isUnreported), isReportable });
+  publishExpectedUpdates(context, { instances: all, updates: updates.filter(isStillWaiting), isReportable });
   return effects;
 }
 

@@ -15,7 +15,7 @@ export function buildShownRollout(changes: readonly AppChange[], context: AppRep
   const { rollout } = context;
   const [first] = changes as [AppChange];
   const { event, details, after } = first;
-  const isWhole = after.identity.bundle === wholeGitRepo;
+  const isGitRepoEvent = after.identity.bundle === wholeGitRepo;
   const stages = groupChangesByStage(changes, context);
   // A failure or a wait is explained by the first app, and by its first cluster in any stage, as in a comment.
   const verdicts = changes
@@ -23,7 +23,7 @@ export function buildShownRollout(changes: readonly AppChange[], context: AppRep
     .sort((one, other) => (getFirstUnreadyCluster(one) < getFirstUnreadyCluster(other) ? -1 : 1));
   const counted =
     event === "AppFailed" && verdicts.length > 0 ? verdicts.map((it) => it.clusters) : countClustersByContext(stages);
-  const clusters = isWhole ? { ...rollout.clusters, failed: 0, failedNames: [] } : sumClusterCounts(counted);
+  const clusters = isGitRepoEvent ? { ...rollout.clusters, failed: 0, failedNames: [] } : sumClusterCounts(counted);
   const phase = getShownPhase(changes);
   const bundleChanges = mergeChanges(stages.map((it) => it.bundleChanges));
   const { workloadUrl, causeId, waitingFor = [] } = verdicts[0] ?? {};
@@ -36,11 +36,11 @@ export function buildShownRollout(changes: readonly AppChange[], context: AppRep
     clusters,
     failure: buildShownFailure(first, verdicts),
     waitingFor,
-    bundles: isWhole ? rollout.bundles : new Set(stages.flatMap((it) => it.bundles)).size,
+    bundles: isGitRepoEvent ? rollout.bundles : new Set(stages.flatMap((it) => it.bundles)).size,
     ...(workloadUrl !== undefined && { workloadUrl }),
     ...(causeId !== undefined && { causeId }),
   });
-  if (isWhole) return { rollout: reported };
+  if (isGitRepoEvent) return { rollout: reported };
   const named = nameAppsAcrossStages(stages, { bundleChanges, context });
   // While some clusters still wait for the fix, the message must not claim that the whole stage runs the fix's version.
   const listed = event === "AppRecovered" && phase !== "ready" ? named.listed.map(stripAppVersion) : named.listed;
@@ -61,7 +61,7 @@ function countClustersByContext(stages: readonly StageChanges[]): readonly Clust
   });
 }
 
-/** Each of `all` is about the clusters of another stage. */
+/** The counts must be of different stages, so that no cluster is counted twice. */
 function sumClusterCounts(all: readonly ClusterCounts[]): ClusterCounts {
   const count = (read: (it: ClusterCounts) => number) => all.reduce((sum, it) => sum + read(it), 0);
   const names = (read: (it: ClusterCounts) => readonly string[]) => all.flatMap(read).sort().slice(0, limits.listedClustersMax);

@@ -21,6 +21,9 @@ import { incrementEscalations } from "../../app/extent.ts";
 import { isPager } from "../../destination/receiver.ts";
 import { type AlertOpening, avoidTakenKey, mayHaveMoved, takeOverAlert } from "./moved-alerts.ts";
 
+// Siblings are streams whose updates have the same cause and the same receiver. If one commit breaks the apps of ten GitRepos,
+// their messages wait briefly for each other, so that the receiver gets one message or one alert.
+
 /** The longest wait for siblings. Including storing and sending, it delays a message by at most a minute, and a page by 15 s. */
 const waitMaxMs = { message: 58_000, alert: 11_000 };
 /** A change that has taken longer than this is assumed to have been blocked. */
@@ -61,6 +64,7 @@ export function coordinateWithSiblings(appRecords: AppRecords, queued: QueuedMes
     setSharedAlert(stream, { ...asShared(), escalations: incrementEscalations(stream.sharedAlert?.escalations) });
   if (isPager(rule.config) && message.endsFailure === true && queued.batch.changes.some(mayHaveMoved))
     return listSharedAlertKeys(asShared()).map((it) => ({ ...it, mayHaveMoved: true }));
+  // A resolve is sent for each key of the alert. Any other message is sent only for the newest key.
   if (stream.sharedAlert !== undefined)
     return listSharedAlertKeys(stream.sharedAlert).slice(message.endsFailure === true ? 0 : -1);
   return [joinMode === "message" ? { cause: wait?.cause } : {}];
@@ -112,13 +116,14 @@ function computeReach(
   { entries, changedBy, details }: AppChange,
   context: AppReportContext | undefined,
 ): Pick<SiblingWait, "earlierCommits" | "folders"> {
+  // A failing server or controller blocks a GitRepo whichever folders it reads.
   if (context !== undefined && details?.server !== undefined) {
     const { commit } = context.rollout.key;
     return { earlierCommits: listCommitsBefore({ commit, introducedBy: commit }, context.stream), folders: "all" };
   }
   const newest = entries.at(-1) ?? { commit: changedBy, introducedBy: changedBy };
-  if (context === undefined || details?.isLater === true || newest.commit === "")
-    return { earlierCommits: [], folders: new Set() };
+  const isCausedByCommit = details?.isLater !== true && newest.commit !== "";
+  if (context === undefined || !isCausedByCommit) return { earlierCommits: [], folders: new Set() };
   return {
     earlierCommits: listCommitsBefore(newest, context.stream),
     folders: getChangedFolders(context.graph.landingAt?.(newest.commit)),

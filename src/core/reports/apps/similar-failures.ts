@@ -9,6 +9,7 @@ import { compareApp } from "./compared-app.ts";
 
 interface DetectionContext {
   readonly instances: ReadonlyMap<string, AppInstance>;
+  /** The context for all clusters of the target. */
   readonly whole: AppReportContext;
   readonly isReportable: (change: AppChange) => boolean;
 }
@@ -24,6 +25,7 @@ export function addSimilarFailures(
 ): readonly AppChange[] {
   const opening = updates.filter((it) => opensAlert(it) && it.after.clusterStage !== undefined);
   if (opening.length === 0) return updates;
+  // A Map keeps the last value of a key, so the reversed list gives the first failure of each bundle.
   const firstFailures = new Map(opening.toReversed().map((it) => [it.after.identity.bundle, it]));
   const byKey = new Map(updates.map((it) => [getAppRecordKey(it.after), it]));
   const similar = [...instances].flatMap(([key, instance]) => {
@@ -69,11 +71,14 @@ function anticipateFailure(
   const all = whole.targetBundles.byName.get(bundle.facts.name)?.failed;
   const hasAlert = compared.reported?.failure !== undefined && isAppUnsettled(compared.reported);
   const failsAgainWithFirst = compared.before?.stream === first.before?.stream && mayFailAgain(compared);
-  if (!all?.failure || first.verdict === undefined || (hasAlert && !failsAgainWithFirst)) return undefined;
+  if (!all?.failure || first.verdict === undefined) return undefined;
+  // A stage with an open alert is reported again only if it shares that alert with `first`, and a newer change has not fixed it.
+  if (hasAlert && !failsAgainWithFirst) return undefined;
   const { failed, failedNames } = all.clusters;
+  const areNamesTruncated = failed > failedNames.length;
   const failing = bundle
     .clusters()
-    .filter((it) => it.symptom !== undefined && (failed > failedNames.length || failedNames.includes(it.name)));
+    .filter((it) => it.symptom !== undefined && (areNamesTruncated || failedNames.includes(it.name)));
   if (failing.length === 0) return undefined;
   const names = failing.map((it) => it.name).sort();
   const counts = context.targetBundles.countClusters([bundle.facts.name]);

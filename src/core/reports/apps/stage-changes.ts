@@ -42,7 +42,7 @@ function getSources({ rollout, ledger, stream }: AppReportContext) {
   return { rollout, ledger: ledger(), journal: stream.journal };
 }
 
-/** Only the bundles' parts show which clusters of a stage a change has touched. */
+/** The clusters that a message names: the failing or unready ones for a problem, or else those whose content has changed. */
 function computeClusterScope(changes: readonly AppChange[]): AffectedClusterFilter {
   const [{ event }] = changes as [AppChange];
   if (event === "AppFailed") return { only: "failing" };
@@ -61,6 +61,7 @@ export function nameAppsAcrossStages(
   { bundleChanges, context }: { bundleChanges: RolloutChanges; context: AppReportContext },
 ): NamedApps {
   const only = stages.length === 1 ? stages[0] : undefined;
+  // A context whose `clusterStage` is "" is not limited to a named stage, so there are no stages to merge.
   if (only?.context.clusterStage === "")
     return nameAppsWithClusters({ bundles: only.bundles, changes: bundleChanges, ...only.scope }, getSources(only.context));
   const found = stages.flatMap((stageChanges) => stageChanges.changes.map(({ after }) => ({ stageChanges, ...after.identity })));

@@ -19,6 +19,7 @@ export function collectAppInstances(whole: AppReportContext): ReadonlyMap<string
   };
   for (const [clusterStage, rollout] of whole.rollout.stages?.verdicts() ?? []) {
     const context = { ...createStageContext(whole, { clusterStage, rollout }), getBundle };
+    // While Fleet does not show which clusters get a bundle, the bundle stays in the named stages in which it was reported.
     add(context, (bundle) => bundle.isOnTarget || (!bundle.isKnown && clusterStage !== "" && mayRemain({ bundle, context })));
   }
   // A bundle that is in no stage yet is evaluated on all clusters.
@@ -27,7 +28,7 @@ export function collectAppInstances(whole: AppReportContext): ReadonlyMap<string
   return instances;
 }
 
-/** True if the bundle was reported in this stage. An app that now has its own stage is in no cluster stage. */
+/** True if the bundle was reported in this cluster stage, unless the app now gets a stage from its name or folder. */
 function mayRemain(instance: AppInstance): boolean {
   const reported = findAppRecord(instance);
   return (
@@ -45,6 +46,7 @@ function createStageContext(
   const stage = clusterStage === "" ? undefined : rollout.stages?.all[0];
   const affectsStage = ({ places }: Entry, bundle: string) => {
     const own = places?.[bundle];
+    // An entry lists clusters only for a bundle that it has changed on some of them, and not on all.
     if (own === undefined) return true;
     return clusterStage === "" ? own.isExcept === true || own.clusters.length > 0 : own.stages.includes(clusterStage);
   };

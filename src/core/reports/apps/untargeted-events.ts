@@ -48,6 +48,7 @@ export function reportUntargeted(state: DeliveryState, context: UntargetedContex
     const isOpen = open.some((it) => it.key.startsWith(`${keyPrefix}${sinceMs}/`));
     return isOpen || now - sinceMs <= reportWindowMs ? buildMessages(losses, context, now) : [];
   });
+  // After the prefix, a stream's key continues with the time at which the clusters lost the apps.
   const isExpired = ({ key }: StreamState) => now - Number.parseInt(key.slice(keyPrefix.length), 10) >= untargetedKeptMs;
   const ended = open.filter(({ identity }) => due.every((it) => it.subject !== identity.subject));
   return [
@@ -104,6 +105,7 @@ function buildMessages(losses: readonly UntargetedBundle[], { rule, view, memory
   });
 }
 
+/** Names the clusters that have lost the apps, and why. An AppFailed also gets a failure on each of these clusters. */
 function addClusters(message: Message, clusters: readonly string[]): Message {
   const { event, apps, appUpdate, rollout } = message;
   if (apps === undefined || appUpdate === undefined) return message;
@@ -163,6 +165,7 @@ export function closeUntargetedStream(
         appUpdate: { ...commonFields, removal: "unreported", remark: "Its clusters were not targeted again" },
       };
   const isAlert = getLastReported(stream)?.event !== "AppRemoved" || stream.queue.at(-1)?.endsFailure === true;
+  // A reported AppRemoved needs no closing message, so its stream is closed with a rule that subscribes to no event.
   const closing = isAlert ? { ...rule, when: null } : { ...rule, events: new Set([]) };
   const message = addAlertKey({ ...base, ...closingFields, endsFailure: true }, identity.subject);
   return reportEvent(state, { identity, rule: closing, message, isNormal: true }, now).effects;

@@ -48,6 +48,7 @@ export function mayWarn({ bundle, health, reported }: ComparedApp, { appRecords 
 function findReportableProblem({ bundle, reported, isNew }: ComparedApp): PodProblem | undefined {
   const { pods, isPreexisting = true } = bundle.problem ?? {};
   const isKnownDown = reported?.failure !== undefined && reported.failure.harm !== "edited";
+  // An app that is already reported as down gets a warning only for a new problem of other content, such as a failing fix.
   if (isKnownDown)
     return isNew && !isPreexisting && compareContentWith(reported.failure.stamp, bundle) !== "none" ? pods : undefined;
   return isNew ? pods : getCrashLoop(bundle);
@@ -81,11 +82,11 @@ export function detectCapacityChange(compared: ComparedApp, context: AppReportCo
     const change = newAppChange("AppRecovered", compared, context);
     return { ...change, ...capacityFields, after: { ...change.after, isReduced: undefined }, cause: "reduced" };
   }
-  const isKnown = reported.warning !== undefined || reported.failure?.harm === "down";
+  const hasReportedProblem = reported.warning !== undefined || reported.failure?.harm === "down";
   const first = bundle
     .clusters()
     .find(({ reduced }) => reduced !== undefined && timer.hasPassed(reduced.sinceMs + appRecords.rule.timing.notReadyDeadlineMs));
-  if (first?.reduced === undefined || isKnown || !mayWarn(compared, context)) return undefined;
+  if (first?.reduced === undefined || hasReportedProblem || !mayWarn(compared, context)) return undefined;
   const change = newAppChange("AppWarning", compared, context);
   const message = serializeCause({ text: first.reduced.message, seenOn: first.name });
   const reason = { ...newReason("NotReady", first.reduced.sinceMs), bundle: bundle.facts.name, cluster: first.name, message };

@@ -57,7 +57,8 @@ function markIfRemoved(row: CommentRow): CommentRow {
 /** False for a state that the sibling stream would not write itself, because nothing would correct that row later. */
 function isShown(entry: Entry, { rule, journal, reportedVersion, queue }: StreamState): boolean {
   if (entry.state.status === "open") return mayShowProgress(entry, rule);
-  const isSkipped = entry.version > reportedVersion && queue.length === 0 && journal.commits.at(-1)?.isSkipped === true;
+  const isUnsent = entry.version > reportedVersion && queue.length === 0;
+  const isSkipped = isUnsent && journal.commits.at(-1)?.isSkipped === true;
   return isEntryWanted({ impact: getReportedImpact(entry) }, rule) && entry.isFilteredOut !== true && !isSkipped;
 }
 

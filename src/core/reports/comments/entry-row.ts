@@ -39,6 +39,7 @@ export function buildEntryRow(reported: ReportedEntry, latest: CommentRow, deplo
     return { ...buildBaseRow(state, latest), ...entryCells, state: "failed", ready: 0, ...causeCells };
   }
   if (!isEntryOpen(state) || state.failure !== undefined) {
+    // The entry has its own outcome. `owners` and `changes` come from the row about the commit of that outcome, if there is one.
     const { owners, changes } = [latest, deployedRow].find((it) => (it?.rolledBackTo || it?.commit) === commit) ?? {};
     return { ...buildOutcomeRow(state, latest), ...entryCells, owners, changes };
   }
@@ -137,8 +138,9 @@ function applyEntryWait(row: CommentRow, { bundleWaits, ledger }: StreamState, e
   const bundleWait = isWaiting ? bundleWaits?.find((it) => bundles?.includes(it.bundle)) : undefined;
   const counts = wait && bundles && { ready, total };
   if (bundleWait !== undefined) return { ...row, ...counts, detail: bundleWait.detail, workloadUrl: bundleWait.workloadUrl };
-  const isOwn = isWaiting && (bundles === undefined || row.commit === introducedBy);
-  return wait === undefined || isOwn ? row : { ...withSentence(toWaitSentence(wait)), ready, total };
+  // The row's wait applies to the entry if the entry is not matched to bundles, or came with the row's commit.
+  const showsEntryWait = isWaiting && (bundles === undefined || row.commit === introducedBy);
+  return wait === undefined || showsEntryWait ? row : { ...withSentence(toWaitSentence(wait)), ready, total };
 }
 
 /** Shows what was wrong with the entry's own change. The stream's row may be about a later commit, or about another bundle. */
@@ -148,6 +150,7 @@ function applyEntryCause(row: CommentRow, entry: Entry | undefined): CommentRow 
   const { status, commit, ready, total, jobError } = entry.state;
   if (row.state === "inProgress") return podFault === undefined ? row : { ...row, podFault, detail: toCauseDetail(text) };
   if (row.state !== "failed") return { ...row, previousCause: text };
+  // The entry has failed on clusters, but the row is about another commit that has failed on none, as when Fleet's Job fails.
   const showsUnappliedCommit = status === "failed" && jobError === undefined && row.failed === 0 && row.commit !== commit;
   return showsUnappliedCommit ? { ...row, commit, ready, total, failed: total - ready, failureMessage: text } : row;
 }
@@ -158,8 +161,8 @@ function applyEntryBundles(whole: CommentRow, { entries }: Ledger, number: numbe
   const remedies = whole.remedies?.filter((it) => entry?.bundles?.includes(it.bundle) !== false);
   const row = { ...whole, ...(entry?.details.apps && { apps: entry.details.apps }), ...(remedies && { remedies }) };
   if (entry?.bundles === undefined || isEntryAbsent(entry)) return row;
-  if (entry.state.status === "heldUp" || (row.state === "failed" && entry.state.failure === undefined))
-    return { ...row, changes: undefined };
+  const showsStreamFailure = row.state === "failed" && entry.state.failure === undefined;
+  if (entry.state.status === "heldUp" || showsStreamFailure) return { ...row, changes: undefined };
   const together = entries.filter(
     (it) => it === entry || (it.introducedBy === entry.introducedBy && it.impact === "own" && sharesBundle(it, entry)),
   );

@@ -64,6 +64,7 @@ function findRowOwners(message: Message): Pick<CommentRow, "owners" | "changes">
 
 const undoEvents: ReadonlySet<Message["event"]> = new Set<Message["event"]>(["GitRepoRolledBack", "GitRepoRemoved"]);
 
+/** True if the rollout's outcome is the outcome of the pull request's own change. */
 function isOwner(pullRequest: NamedPullRequest, message: Message): boolean {
   const { changed, applied, failure } = viewAsPullRequest(pullRequest, message).rollout;
   if (pullRequest.impact === "none" || failure?.standingSinceMs !== undefined || failsInOtherBundles(message.rollout))
@@ -77,8 +78,8 @@ function failsInOtherBundles({ failure, changes }: MessageRollout): boolean {
   if (failure === null || failure.standingSinceMs !== undefined || failure.clusters.length === 0 || changes === undefined)
     return false;
   const own = new Set([...changes.added, ...changes.changed].map((it) => it.name));
-  const isWhole = own.size > 0 && own.size === changes.addedCount + changes.changedCount + changes.removedCount;
+  const areAllChangesListed = own.size > 0 && own.size === changes.addedCount + changes.changedCount + changes.removedCount;
   // A message lists only a few failures. If they are all on one cluster, more bundles may fail there.
   const mayHideOwn = failure.clusters[limits.namesInDescriptionMax - 1]?.cluster === failure.clusters[0]?.cluster;
-  return isWhole && !mayHideOwn && failure.clusters.every((it) => !own.has(it.bundle));
+  return areAllChangesListed && !mayHideOwn && failure.clusters.every((it) => !own.has(it.bundle));
 }

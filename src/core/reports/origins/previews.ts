@@ -56,6 +56,7 @@ function pollOpenPullRequests(
   now: number,
 ): { open: readonly PullRequest[] | null; wakeAtMs: number } {
   const repository = parseRepository(gitRepo.repo);
+  // A GitRepo that is pinned to a revision gets no previews.
   if (repository === null || gitRepo.revision !== "") return { open: [], wakeAtMs: Infinity };
   const query = { kind: "openPullRequests", repository, branch: getTrackedRef(gitRepo) } as const;
   const { pullRequests = null, requestedMs = -Infinity } = git.openPullRequests(query) ?? {};

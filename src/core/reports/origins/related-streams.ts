@@ -37,7 +37,7 @@ export function reconcileRelatedStreams(
   const { rule, rollout, memory, graph, gate, eachCluster } = evaluated;
   if (shouldFollowCherryPicks(rule)) recordUnknownOriginals(state, evaluated);
   const own = reconcileStream(state.delivery, { rule, rollout, memory, graph, gate, eachCluster }, now);
-  // The streams of applications and previews report a removal later, when the target becomes vacant.
+  // The streams of applications and previews report a removal later, when the GitRepo has no cluster in the target.
   if ((!shouldFollowPreviews(rule) && listRuleSources(rule).length === 0) || isRemovalRollout(rollout)) return own;
   const others = reconcileSubjectStreams(state, evaluated, now);
   return {

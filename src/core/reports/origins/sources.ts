@@ -61,9 +61,12 @@ function decideSourceAction(state: CoreState, application: Application, now: num
   state.references.add(uid, { rule, repository: getRepositoryKey(repository) });
   const graph = createCommitGraph(state, { repo, branch: "", namespace, rule }, now);
   const [commit, other] = [...new Set(bundles.map((it) => it.sourceLabels?.[label]?.toLowerCase() ?? ""))].sort();
+  // No bundle has the label. The application counts as no longer deployed only once the rollout is ready.
   if (commit === undefined) return rollout.phase === "ready" ? { subject, kind: "vacant", graph } : hold();
   if (!isFullSha(commit)) return hold(`${quotePrintable(commit)} is not a full commit SHA. Use all 40 characters.`);
-  if (other !== undefined && new Set(bundles.map((it) => it.commit)).size === 1)
+  // While Fleet is writing the bundles of a commit, their labels may differ without being a mistake.
+  const areFromOneCommit = new Set(bundles.map((it) => it.commit)).size === 1;
+  if (other !== undefined && areFromOneCommit)
     return hold(
       `its bundles specify both "${commit}" and ${quotePrintable(other)}. Use a separate source name for each version.`,
     );

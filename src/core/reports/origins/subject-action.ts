@@ -30,7 +30,10 @@ export type SubjectAction = { readonly subject: string } & (
   | { readonly kind: "vacant" | "unreported"; readonly graph: CommitGraph }
 );
 
-/** The rollout for pull requests that need its outcome, even if Fleet had nothing to do for it. */
+/**
+ * Marks the rollout as changed, so that pull requests get its outcome even if Fleet had nothing to apply. A rollout with a
+ * pre-existing failure keeps its value of `changed`.
+ */
 export function treatAsChange(evaluated: Rollout): Rollout {
   const { isChangeInherited: _isInherited, previous: _previous, ...rollout } = evaluated;
   return { ...rollout, changed: rollout.changed || rollout.failure?.standingSinceMs === undefined };
