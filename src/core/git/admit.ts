@@ -52,6 +52,7 @@ export function admitCommit(
   const findBase = (relation: Relation) => compared.find((it) => it.relation === relation)?.position.commit ?? "";
   const lastNonAncestor = compared.findLastIndex(({ relation }) => relation !== "same" && relation !== "ahead");
   const forwardRelation = relations.has("ahead") ? "ahead" : "same";
+  // The candidate contains every commit that the receiver may have, so the epoch continues.
   if (lastNonAncestor === -1) return { kind: "admit", relation: forwardRelation, base: findBase(forwardRelation), epoch };
   // An earlier try to report the same transition may have started the new epoch already.
   const isEpochOpen = seen

@@ -44,6 +44,7 @@ export class QueryDenials {
     now: number,
   ): void {
     const key = toKindKey(pending.query);
+    // A timeout of 0 gives the query up at once. Its retries then use the longest pause, without a backoff.
     const timeoutMs = isFinal ? 0 : this.#getTimeoutMs(pending.query, isForbidden === true);
     pending.deniedSinceMs ??= this.#permanentSinceMs.get(key) ?? now;
     const ageMs = now - pending.deniedSinceMs;

@@ -87,6 +87,7 @@ export class GitCache {
     const query: GitQuery = { kind: "pullRequests", ...range, repository };
     const cached = this.#results.ranges.get(getQueryKey(query));
     if (cached !== undefined) return cached;
+    // If `base` already contains `head`, the range has no commits, and no query is needed.
     const isEmpty = range.base !== "" && this.#ancestries.get(getRepositoryKey(repository))?.findRelation(range) === "behind";
     return isEmpty ? { landings: [], root: range.head } : this.#enqueueQuery(query, now, awaitsAccess);
   }
@@ -199,6 +200,7 @@ export class GitCache {
     this.#results.evictOld(now);
     if (query.kind === "relation") this.#bumpRevision();
     if (result.kind === "relation" || result.kind === "pullRequests") this.addCommits(query.repository, result.commits);
+    // The query was evicted while it was in flight. Its readers must request it again.
     if (pending === undefined) return true;
     if (result.kind === "commitNotKnown") recordUnknownCommit(pending, now);
     else if (result.kind === "noRepository") this.#denials.recordDenial(pending, result, now);
@@ -210,6 +212,7 @@ export class GitCache {
     this.#pending.pause(pending);
     const isTransient = result.kind === "unavailable" && pending.failures <= transientFailuresMax;
     if (query.kind !== "commit" || isTransient) return wakeReadersIfDue(pending, now);
+    // The reader of a commit lookup shows why the lookup fails.
     const problem = result.kind === "commitNotKnown" ? "there is no such commit" : result.reason;
     this.#results.searches.set(getQueryKey(query), { isFound: false, problem });
     pending.lastWokenMs = now;
@@ -227,6 +230,7 @@ export class GitCache {
     const hasLateLanding = isRange && this.#lateLandings.recordLandings(query, result.landings);
     if (scheduleRecheck(pending, result, now)) this.#pending.pause(pending);
     else this.#pending.close(pending);
+    // A recheck of a cached range wakes the readers only if it has found a pull request.
     return hasLateLanding || !wasCached;
   }
 

@@ -96,6 +96,7 @@ function parseBlocks(patch: string): readonly DiffBlock[] {
     const [, start, count] = /^@@ -(\d{1,9})(?:,(\d{1,9}))? /.exec(text) ?? [];
     // If a hunk has no old lines, its header has the number of the preceding line.
     if (start !== undefined) line = Number(start) + Number(count === "0");
+    // The patch has no hunk header before this line, so the positions are unknown.
     if (line === 0) return [];
     if (text.startsWith("+") || text.startsWith("-")) {
       const last = blocks.at(-1);
@@ -104,6 +105,7 @@ function parseBlocks(patch: string): readonly DiffBlock[] {
       const block = continuesLast ? last : { line, removed: 0, added: 0 };
       blocks.push(text.startsWith("+") ? { ...block, added: block.added + 1 } : { ...block, removed: block.removed + 1 });
     }
+    // Added lines, hunk headers and "\ No newline at end of file" are not lines of the old file.
     if (!/^[+@\\]/.test(text)) line += 1;
   }
   return blocks;

@@ -39,7 +39,7 @@ export class LateLandings {
     return this.#byCommit.get(toCommitKey(location, commit));
   }
 
-  /** Records a push that an earlier process found. */
+  /** Records that the commit looks like a push, to this process or to an earlier one. */
   recordPush(location: Pick<RangeQuery, "repository" | "branch">, commit: string): void {
     this.#byCommit.set(toCommitKey(location, commit), null);
     evictOldest(this.#byCommit, limits.gitQueriesMax);
@@ -53,7 +53,8 @@ export class LateLandings {
       for (const landing of landings) {
         const cached = this.get(location, landing.commit);
         if (landing.pullRequest === null && cached === undefined) this.recordPush(location, landing.commit);
-        if (landing.pullRequest === null || cached !== null) continue;
+        const wasSeenAsPush = cached === null;
+        if (landing.pullRequest === null || !wasSeenAsPush) continue;
         for (const commit of landing.rebased ?? [landing.commit]) this.#byCommit.set(toCommitKey(location, commit), landing);
         hasLateLanding = true;
       }

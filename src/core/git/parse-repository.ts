@@ -70,8 +70,9 @@ export function getRepositoryProject(repository: Repository | null): string {
   const { host, owner, name } = repository;
   const parts = owner.split("/");
   if (parts.at(-1) !== "_git") return parts.at(-1) ?? "";
-  const below = parts.slice(host === "dev.azure.com" || parts[0] === "DefaultCollection" ? 1 : 0, -1);
-  return below.at(-1) ?? name;
+  // Drop "_git", and the leading organization or collection. What remains ends with the project, if the URL has one.
+  const projectPath = parts.slice(host === "dev.azure.com" || parts[0] === "DefaultCollection" ? 1 : 0, -1);
+  return projectPath.at(-1) ?? name;
 }
 
 /** "host/owner/name", lower case: the key under which a repository's history is kept (GitHub's names are case-insensitive). */

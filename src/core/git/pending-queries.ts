@@ -114,6 +114,7 @@ export class PendingQueries {
 
   #enqueue(pending: PendingQuery): void {
     const { query } = pending;
+    // A range query makes later comparisons with the same head wait (`rangeWaitMs`). A query with the base "" is not a range.
     if (query.kind === "pullRequests" && query.base !== "" && !this.#waitingForRange.has(toHeadKey(query)))
       this.#waitingForRange.set(toHeadKey(query), []);
     const deferred = query.kind === "relation" ? this.#waitingForRange.get(toHeadKey(query)) : undefined;
@@ -123,7 +124,7 @@ export class PendingQueries {
     this.pause(pending);
   }
 
-  /** Queues the comparisons that waited for this range, after any result. One that has failed meanwhile stays paused. */
+  /** Queues the comparisons that waited for this range, after any result. A comparison that has failed meanwhile stays paused. */
   #release(query: GitQuery): void {
     if (query.kind !== "pullRequests") return;
     for (const pending of this.#waitingForRange.get(toHeadKey(query)) ?? []) {

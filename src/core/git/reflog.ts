@@ -42,6 +42,7 @@ export function updateReflog(
   if (commit === "" || (existing !== undefined && !isNew && !isReady)) return reflog;
   const entry = { ...newReflogEntry(commit, existing?.state ?? "seen"), ref: ref === null ? "" : hashRef(ref) };
   if (existing?.ref === entry.ref && existing.state === "runs") return reflog;
+  // A return to a commit that has run does not reorder the reflog. A commit that never ran moves to the end when it returns.
   const keepsPosition = existing !== undefined && (existing.state !== "seen" || !isNew);
   const updated = keepsPosition ? reflog.map((it) => (it === existing ? entry : it)) : appendEntry(reflog, entry);
   return isReady ? markCommitRunning(updated, commit) : updated;

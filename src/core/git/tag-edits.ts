@@ -32,11 +32,12 @@ export function parseTagEdits(patch: string | null): TagEdits | undefined {
   const [before = [], after = []] = ["-", "+"].map((sign) =>
     hunks.flatMap((it) => parseHunkFields(it, sign)).filter((it) => it.isChanged),
   );
-  const rest = [...before, ...after].filter((it) => readImageVersion(it) === null && it.children.size === 0);
+  const otherValues = [...before, ...after].filter((it) => readImageVersion(it) === null && it.children.size === 0);
+  // A field inherits the effect of its parents, except directly below `image`, where keys such as `pullPolicy` are harmless.
   const mayAffectImage = (it: Field | null): boolean =>
     it !== null && (imageAffectingKey.test(it.key) || (it.parent?.key !== "image" && mayAffectImage(it.parent)));
   let others: TagEdits["others"] = "none";
-  if (rest.length > 0) others = rest.some(mayAffectImage) ? "unclear" : "harmless";
+  if (otherValues.length > 0) others = otherValues.some(mayAffectImage) ? "unclear" : "harmless";
   const [removed = [], added = []] = [before, after].map((side) => side.flatMap((it) => readImageVersion(it) ?? []));
   if (removed.length + added.length > 2 * versionsMax) return { removed: [], added: [], others: "unclear" };
   return removed.length + added.length === 0 && others === "harmless" ? undefined : { removed, added, others };
@@ -44,12 +45,15 @@ export function parseTagEdits(patch: string | null): TagEdits | undefined {
 
 /** The image whose tag this field sets; null if the field is not a tag, or the hunk shows too little to know. */
 function readImageVersion({ key, value, parent }: Field): Version | null {
+  // Below these keys, "image" and "tag" are arbitrary user data.
   if (parent === null || /^(?:data|stringData|env|labels|annotations)$/.test(parent.key)) return null;
+  // A value without a colon has no tag.
   if (key === "image") return /^[^:]+$/.test(value) ? null : toImageVersion(parseImageReference(value));
   const getSibling = (name: string) => parent.children.get(name)?.value ?? "";
   const repository = getSibling("repository") || getSibling("image") || (parent.key === "image" ? getSibling("name") : "");
   const belongsToImage = repository !== "" || /image$|^values$/i.test(parent.key);
   const isImageTag = key === "tag" ? belongsToImage : /^image[._-]?tag$/i.test(key);
+  // If a digest is set, it selects the image, whatever the tag is.
   if (!isImageTag || getSibling("digest") !== "") return null;
   const name = repository === "" ? "" : [getSibling("registry"), repository].filter((it) => it !== "").join("/");
   return toImageVersion({ ...parseImageReference(`:${value}`), name });

@@ -42,14 +42,14 @@ export function findHistoryGateTime(
   { rule, rules, rollout }: { rule: Rule; rules: readonly Rule[]; rollout: Rollout },
 ): GateTime | undefined {
   if (!isHistoryRule(rule)) return undefined;
-  // The unnamed target has other clusters in a Notification with other targets.
+  // The unnamed target has the clusters that no named target has, so its key consists of the names of all targets.
   const toUnnamedKey = ({ targets }: TargetSet) => targets.map((it) => `/${it.name}`).join("");
   const toClustersKey = ({ target, targets }: Rule) => target || toUnnamedKey(targets.configured ?? targets);
   // A gate on the clusters of all stages appears in the history of each stage.
   const { configured } = rule.targets;
   const isStageTarget = configured !== undefined && listStageTargets(rule.targets).includes(rule.target);
-  const own = new Set([toClustersKey(rule), ...(isStageTarget ? [toUnnamedKey(configured)] : [])]);
-  const gates = rules.filter((it) => getHealthyForMs(it) > 0 && own.has(toClustersKey(it)));
+  const clustersKeys = new Set([toClustersKey(rule), ...(isStageTarget ? [toUnnamedKey(configured)] : [])]);
+  const gates = rules.filter((it) => getHealthyForMs(it) > 0 && clustersKeys.has(toClustersKey(it)));
   const [longest] = gates.sort((one, other) => getHealthyForMs(other) - getHealthyForMs(one));
   if (longest === undefined) return undefined;
   const { namespace: gitRepoNamespace, name: gitRepoName } = rollout.gitRepo;

@@ -27,6 +27,7 @@ export function addGitDeadline(
   const holdMs = isOnHost(rule.config) ? Infinity : Math.min(rule.timing.maxHoldMs, isSameOutage ? sameOutageHoldMs : Infinity);
   const deadlineMs = Math.min(awaitsGitSinceMs, now) + holdMs;
   const timedGraph = { ...graph, deadlineMs, hasGuessed: false, guessed: isSameOutage ? guessed : undefined };
+  // `awaitsGitSinceMs` is Infinity if the stream is not waiting, so this also returns in that case.
   if (now - awaitsGitSinceMs < holdMs) return timedGraph;
   timedGraph.relation = (base, head) => {
     const relation = graph.relation(base, head);

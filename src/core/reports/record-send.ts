@@ -30,7 +30,7 @@ export function recordSendResult(state: DeliveryState, effects: readonly Deliver
 
 function handleParked(state: DeliveryState, stream: StreamState, now: number): void {
   if (isCleanupStream(stream.identity)) retryCleanupWithNewAccount(state, stream, now);
-  // The rejection may show that there is nothing to close.
+  // The rejection may show that no mark was ever written, so that there is nothing to close (denied-marks.ts).
   if (stream.orphanedFor === "unreported") orphanStream(state, { stream, reason: "unreported" }, now);
 }
 
@@ -42,6 +42,7 @@ function handleDelivered(state: DeliveryState, stream: StreamState, message: Mes
   if (stream.isTextOutdated && stream.queue.length === 0) setTextOutdated(stream, false);
 }
 
+/** True if the GitRepo must be evaluated again now that the message is delivered. */
 function needsNewVerdict({ queue, ledger, isTextOutdated }: StreamState, delivered: Message): boolean {
   // A stream ends after its GitRepo has left the target.
   if (isRemovalRollout(delivered.rollout)) return true;

@@ -31,6 +31,7 @@ export function getWaitingTimes({ rule, rollout, journal }: WaitContext): Waitin
     return { slowMs: Infinity, longMs: Infinity };
   const longMs = (journal.openSinceMs ?? rollout.startedMs) + rule.timing.notReadyDeadlineMs + longAfterDeadlineMs;
   let slowMs = Infinity;
+  // `causeId` is set if Pods show a failure, which is reported at once.
   if (rollout.causeId !== undefined) slowMs = rollout.startedMs;
   else if (isEditedInPlace(rule)) slowMs = getSlowFromMs(rollout);
   return {
@@ -55,7 +56,10 @@ export function isEditedInPlace({ config }: Rule): boolean {
 /** Since when the rollout's most important reason has delayed a change; Infinity if that reason explains nothing. */
 function getCauseSinceMs({ waitingFor, changed, applied }: Rollout): number {
   const [first] = waitingFor;
-  if (first === undefined || !changed || !(applied || first.code === "NotAccepted") || !isCause(first)) return Infinity;
+  if (first === undefined || !changed) return Infinity;
+  // Until Fleet has applied the commit, only a GitRepo that Fleet does not accept counts as a cause.
+  if (!applied && first.code !== "NotAccepted") return Infinity;
+  if (!isCause(first)) return Infinity;
   return Math.min(...waitingFor.filter((it) => it.code === first.code).map((it) => it.sinceMs));
 }
 

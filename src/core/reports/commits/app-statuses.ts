@@ -35,12 +35,13 @@ function getCommitStatus(commit: string, sources: Sources): OwnStatus | undefine
   const entries = ledger.entries.filter((it) => belongsToCommit(it) && getCherryPickName(it) === undefined);
   const isUnapplied = commit === rollout.key.commit && rollout.failure !== null && !rollout.applied && !isPartlyApplied(rollout);
   const isUnrelated = entries.length > 0 && entries.every((it) => it.state.status === "unchanged");
+  // Fleet has applied nothing of the commit. It gets the GitRepo's failure, unless the ledger has a more specific status.
   if (isUnapplied && !isUnrelated && entries.every((it) => it.state.jobError === undefined)) return undefined;
   if (entries.some(isRollbackPending)) return undefined;
   const seenCommit = journal.commits.find((it) => it.commit === commit);
   const changing = excludeUndone(entries, getNumberPrefix(rule)).filter((it) => !isNoOp(it));
-  if (changing.length === 0)
-    return entries.length === 0 && seenCommit?.change === "some" ? undefined : getNoOpStatus(commit, sources);
+  const isChangeMissingFromLedger = entries.length === 0 && seenCommit?.change === "some";
+  if (changing.length === 0) return isChangeMissingFromLedger ? undefined : getNoOpStatus(commit, sources);
   // A release that contains the change which broke Fleet's Job shows that failure, and not "Blocked".
   const statuses = filterOrAll(changing, ({ state }) => state.status === "failed" && state.jobError !== undefined).map((it) =>
     getEntryStatus(it, { isCurrent: commit === rollout.key.commit }, sources),
@@ -58,7 +59,7 @@ function excludeUndone(entries: readonly Entry[], numberPrefix: string): readonl
   return filterOrAll(entries, (it) => !(hasEndedWithoutSuccess(it) && it.state.by?.some((name) => names.has(name)) === true));
 }
 
-/** For example, by a revert. */
+/** True for a landing that was reverted, for example. */
 function hasEndedWithoutSuccess({ state }: Entry): boolean {
   return !isEntryOpen(state) && !isEntrySuccessful(state);
 }
@@ -71,12 +72,13 @@ function getEntryStatus(entry: Entry, { isCurrent }: { isCurrent: boolean }, { r
 }
 
 /**
- * True if the landing does not change the target. A change and its inverse in one rollout also leave Fleet's ids unchanged. The
- * first never runs, and the second only if its app does. So these wait for their status from the ledger.
+ * True if the landing does not change the target. A change and its revert in one rollout also leave Fleet's ids unchanged, but
+ * they are not no-ops: the change never runs, and the revert runs only if its app does. So a landing that was evaluated together
+ * with others is a no-op only once the ledger gives it the status "unchanged".
  */
 function isNoOp(entry: Entry): boolean {
-  const mayBeHidden = entry.isEvaluatedInGroup === true && entry.location === "inside";
-  return mayBeHidden ? entry.state.status === "unchanged" : showsNoChange(entry) && !hasEndedWithoutSuccess(entry);
+  const mayBeCancelledOut = entry.isEvaluatedInGroup === true && entry.location === "inside";
+  return mayBeCancelledOut ? entry.state.status === "unchanged" : showsNoChange(entry) && !hasEndedWithoutSuccess(entry);
 }
 
 /** True if no app of the target has changed with the landing, or its files show that none will. */
@@ -85,6 +87,7 @@ function showsNoChange(entry: Entry): boolean {
   return entry.state.status === "unchanged" || !mayHaveChanged(entry) || changesNoBundle(entry);
 }
 
+/** The status of a commit that has changed nothing so far: pending until that is certain, and then a success. */
 function getNoOpStatus(commit: string, { rule, rollout, journal, ledger }: Sources): OwnStatus | undefined {
   const seenCommit = journal.commits.find((it) => it.commit === commit);
   const entries = ledger.entries.filter((it) => it.commit === commit);
@@ -93,9 +96,9 @@ function getNoOpStatus(commit: string, { rule, rollout, journal, ledger }: Sourc
   const isKnown = entries.length === 0 ? seenCommit?.change === "none" : entries.every(isImpactKnown);
   // Until Fleet's commit is confirmed, Fleet's ids may belong to another commit.
   const isSettled = commit !== rollout.key.commit || rollout.targetBundles?.isSettled === true;
-  const showsOutcome =
+  const showsReplacedResult =
     seenCommit !== undefined && seenCommit.shows !== "" && seenCommit.shows !== "ended" && !isCommitOpen(seenCommit);
-  const isSkipped = rule.unchanged === "skip" && !showsOutcome;
+  const isSkipped = rule.unchanged === "skip" && !showsReplacedResult;
   if (isKnown && (isSettled || entries.some((it) => !isEntryOpen(it.state)))) return getNoChangesStatus(isSkipped);
   // Without clusters Fleet shows no effect of a change, and the status of the whole GitRepo explains why.
   if (rollout.applied && rollout.clusters.total === 0) return undefined;
@@ -136,18 +139,18 @@ export function filterResultsByApp(commitResults: readonly CommitResult[], sourc
   return commitResults.filter(({ commit, result }) => {
     if (result === "rolledBack") return !sources.ledger.entries.some((it) => it.commit === commit && isRevertedFailure(it));
     const { shows } = sources.journal.commits.find((it) => it.commit === commit) ?? {};
-    const own = getCommitStatus(commit, sources);
+    const status = getCommitStatus(commit, sources);
     // The ledger may have dropped a commit that has its outcome.
-    return own === undefined ? shows !== "ended" : shows !== toShownState(own);
+    return status === undefined ? shows !== "ended" : shows !== toShownState(status);
   });
 }
 
-/** Its commit already shows a failure, and "Reverted by" stays true during a rollback. */
+/** True if the landing failed and was reverted. Its commit keeps that status, because "Reverted by" stays true in a rollback. */
 function isRevertedFailure({ state }: Entry): boolean {
   return state.status === "reverted" && state.hasFailed === true;
 }
 
-/** The value of `Message.own`. */
+/** The statuses that the message writes with `scope: apps` (`Message.own`); undefined for any other rule. */
 export function buildAppStatuses(params: MessageParams): OwnStatuses | undefined {
   const { rule, rollout, journal, ledger, received, commitResults } = params;
   if (!hasAppScope(rule)) return undefined;
@@ -156,14 +159,14 @@ export function buildAppStatuses(params: MessageParams): OwnStatuses | undefined
     (it) => it.version > received.reportedVersion && it.state.status !== "open" && isWanted(it),
   );
   const waiting = ledger.entries.filter((it) => it.state.status === "open" && !isNoOp(it) && !isEntryAbsent(it));
-  const slow = new Set(
+  const withWaitUpdate = new Set(
     waiting.filter((it) => it.version > received.reportedVersion && isEntryReportable(it)).map((it) => it.commit),
   );
-  const marked = new Set(journal.commits.filter(isCommitOpen).map((it) => it.commit));
+  const openCommits = new Set(journal.commits.filter(isCommitOpen).map((it) => it.commit));
   const due = new Set([
     ...updated.map((it) => it.commit),
-    ...slow,
-    ...waiting.map((it) => it.commit).filter((it) => marked.has(it)),
+    ...withWaitUpdate,
+    ...waiting.map((it) => it.commit).filter((it) => openCommits.has(it)),
     ...commitResults.flatMap((it) => (it.result === "rolledBack" ? [] : it.commit)),
     rollout.key.commit,
   ]);
@@ -173,7 +176,10 @@ export function buildAppStatuses(params: MessageParams): OwnStatuses | undefined
     if (status === undefined) return [];
     // An earlier commit keeps its pending text, unless its own apps have an update.
     const keepsText =
-      status.state === "pending" && status.overwrites !== "pending" && commit !== rollout.key.commit && !slow.has(commit);
+      status.state === "pending" &&
+      status.overwrites !== "pending" &&
+      commit !== rollout.key.commit &&
+      !withWaitUpdate.has(commit);
     return [{ ...status, commit, ...(keepsText && { overwrites: "unlessPending" as const }) }];
   });
   // A commit that Fleet skipped needs a pending status only once a later commit has an outcome. Without a status, the `wait`
@@ -187,6 +193,7 @@ export function buildAppStatuses(params: MessageParams): OwnStatuses | undefined
   };
 }
 
+/** The statuses for the head commits of the updated pull requests, by number. A push has the number 0, and gets none. */
 function buildHeadStatuses(updated: readonly Entry[], sources: Sources): OwnStatuses["heads"] {
   const isSkipped = sources.rule.unchanged === "skip";
   // A change that was blocked arrives with a later commit.

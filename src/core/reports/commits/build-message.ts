@@ -25,6 +25,7 @@ export function buildBaseMessage(params: MessageParams, now: number): Message {
   const { epoch, relation, base: previousCommit } = admission;
   const { changed, includesReplaced, isUnchanged } = computeCommitChange(params);
   const isPreexisting = rollout.failure?.standingSinceMs !== undefined;
+  // A second message about the commit, which only adds its pull requests, does not report the recovery again.
   const isRecovery = journal.commits.at(-1)?.isRecovery === true && !needsPullRequestList(received, rollout.key.commit);
   const endsFailure = rollout.phase === "ready" && (received.hasOpenFailure || isRecovery);
   // GitRepoRolledBack itself reports the result of the commit that was rolled back.
@@ -40,7 +41,7 @@ export function buildBaseMessage(params: MessageParams, now: number): Message {
     isRestated,
     isOnlySlow: event === "GitRepoWaiting" && now < getWaitingTimes(params).longMs,
   };
-  const own = buildAppStatuses(params);
+  const appStatuses = buildAppStatuses(params);
   const composed = composeRolloutMessage({ ...rollout, changed }, { ...content, pullRequests: [] }, now);
   const message: Message = {
     ...setHostPages(params.rule, addOptionalParts(addChangesToMessage(composed, params), params)),
@@ -49,7 +50,7 @@ export function buildBaseMessage(params: MessageParams, now: number): Message {
     ...(focus && { failing: focus.failing }),
     ...(params.pullRequestsPending && { pullRequestsPending: true }),
     ...(isUnchanged && { isUnchanged }),
-    ...(own && { own }),
+    ...(appStatuses && { own: appStatuses }),
   };
   // Only `when` and an event's data have the stages, so other destinations need not store them.
   const readsStages =
@@ -72,18 +73,21 @@ function addOptionalParts(message: Message, params: MessageParams): Message {
 /** Keeps the advice for the bundle whose cause the row quotes. Advice for another bundle would read as a fix for that cause. */
 function selectRemedies({ remedies, failure, waitingFor }: Rollout): Rollout["remedies"] {
   const { bundle } = (failure === null ? waitingFor[0] : failure.clusters[0]) ?? {};
-  const own = remedies?.filter((it) => it.bundle === bundle);
-  return own?.length === 0 ? undefined : own;
+  const forBundle = remedies?.filter((it) => it.bundle === bundle);
+  return forBundle?.length === 0 ? undefined : forBundle;
 }
 
 /** Completes the base message from git history. null: a git query is pending. */
 export function addGitDetails(params: MessageParams, base: Message, graph: CommitGraph): Message | null {
-  const isNamed = listsPullRequests(params);
-  const message = isNamed ? addPullRequestUpdates(params, base, graph) : base;
+  const hasPullRequestList = listsPullRequests(params);
+  const message = hasPullRequestList ? addPullRequestUpdates(params, base, graph) : base;
   const text = graph.commitText?.(base.commit);
   // The commit's text is fetched with the ledger's landings. If this process has not fetched those, query them only for the text.
   const isTextMissing =
-    isNamed && base.event !== "GitRepoDegraded" && text === null && !getDestinationTraits(params.rule.config.type).keepsRow;
+    hasPullRequestList &&
+    base.event !== "GitRepoDegraded" &&
+    text === null &&
+    !getDestinationTraits(params.rule.config.type).keepsRow;
   if (isTextMissing && graph.landings("", base.commit) === "unknownYet") return null;
   return message && addBlamedCommits(params, { ...message, ...(text && { commitText: toMessageCommitText(text) }) }, graph);
 }

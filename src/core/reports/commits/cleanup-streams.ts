@@ -24,11 +24,12 @@ export function moveMarksToCleanup(state: DeliveryState, stream: StreamState, no
   const cleanup: StreamState = { ...stream, identity, key: toStreamKey(identity), rolloutMemory: "", ledger: emptyLedger };
   const existing = state.streams.get(cleanup.key);
   if (existing !== undefined) {
-    const own = new Set(cleanup.journal.commits.flatMap((it) => (it.shows === "" ? [] : [it.commit])));
-    const others = existing.journal.commits.filter((it) => !own.has(it.commit));
+    // An earlier cleanup of this location is unfinished. Merge its commits with those that the stream has marked since.
+    const marked = new Set(cleanup.journal.commits.flatMap((it) => (it.shows === "" ? [] : [it.commit])));
+    const others = existing.journal.commits.filter((it) => !marked.has(it.commit));
     recordJournal(cleanup, {
       ...cleanup.journal,
-      commits: [...others, ...cleanup.journal.commits.filter((it) => own.has(it.commit))],
+      commits: [...others, ...cleanup.journal.commits.filter((it) => marked.has(it.commit))],
     });
     // A muted stream may have queued a message that closes only its own marks. `orphanStream` builds a new one for both streams.
     withdrawWaitingMessages(cleanup);

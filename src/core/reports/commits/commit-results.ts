@@ -34,19 +34,20 @@ export function collectResultsToReport(
   const cached = resultCache.get(journal);
   if (revision !== undefined && cached?.isReady === isReady && cached.revision === revision) return cached.commitResults;
   const others = journal.commits.slice(0, -1);
+  // Only the newest `replacedMax` open commits keep waiting. The older ones get the result "crowdedOut".
   const overLimit = new Set(others.filter(isCommitOpen).slice(0, -limits.replacedMax));
   const commitResults = listUnsettledCommits(journal, relation).flatMap((seenCommit): readonly CommitResult[] => {
     if (staysUnmarked(seenCommit)) return [];
     const dueResult = getReplacedCommitResult(seenCommit, journal, relation);
     // Another attempt at the running commit can wait for days. A pending commit then shows what it waits for.
-    const ownResult = !isReady && dueResult === "deployed" && isCommitOpen(seenCommit) ? "waiting" : dueResult;
-    const result = ownResult === "waiting" && overLimit.has(seenCommit) ? "crowdedOut" : ownResult;
+    const resultWithoutLimit = !isReady && dueResult === "deployed" && isCommitOpen(seenCommit) ? "waiting" : dueResult;
+    const result = resultWithoutLimit === "waiting" && overLimit.has(seenCommit) ? "crowdedOut" : resultWithoutLimit;
     // An unknown result is reported later, and does not delay the results of other commits.
     if (result === null || result === "unknownYet") return [];
     const awaitsSuccess = !isReady && (result === "deployed" || result === "rolledBack");
     if (awaitsSuccess || !changesMark(result, seenCommit)) return [];
     const isRevised = mayReplaceOutcome(result, seenCommit, journal);
-    // After a crash of Signalman, this mark looks like the commit's own failure, so it may stay permanently.
+    // The commit has failed itself. After a crash of Signalman, its mark looks like that failure, and may stay permanently.
     const hasFailed = result === "failed" && seenCommit.outcome === "failed";
     return [{ commit: seenCommit.commit, result, ...(isRevised && { isRevised }), ...(hasFailed && { hasFailed }) }];
   });
@@ -114,6 +115,7 @@ export function getReplacedCommitResult(
   const relation = addReflogOrder(inGit, reflog);
   // Query both relations together, because a response may take minutes.
   const toCurrent = relation(seenCommit.commit, current.commit);
+  // If no commit has run yet, "diverged" skips the cases that need a running commit.
   const toRunning = runs === "" ? "diverged" : relation(seenCommit.commit, runs);
   if (toCurrent === "unknownYet" || toRunning === "unknownYet") return "unknownYet";
   if (toRunning === "same" || toRunning === "ahead") return getContainedCommitResult(seenCommit, current, journal);
@@ -134,8 +136,8 @@ function getContainedCommitResult(seenCommit: SeenCommit, current: SeenCommit, j
   if (showsOwnFailure) return null;
   if (isRunningHealthy(current, journal)) return "deployed";
   // Commits that arrived with the running commit share its failure.
-  const ranBefore = commits.findLastIndex((it) => it !== current && hasCommitRun(it));
-  return current.commit !== runs || commits.indexOf(seenCommit) <= ranBefore ? "ran" : "failed";
+  const lastRunIndex = commits.findLastIndex((it) => it !== current && hasCommitRun(it));
+  return current.commit !== runs || commits.indexOf(seenCommit) <= lastRunIndex ? "ran" : "failed";
 }
 
 function isRunningHealthy({ commit, outcome }: SeenCommit, { runs }: Journal): boolean {

@@ -22,10 +22,12 @@ export function decideWithTimeout(
   const complete = decideReport(input, graph, now);
   if (complete.kind !== "awaitDetails") return { decision: complete, isMissingDetails: isBehind };
   const dueMs = Math.min(stream.awaitsDetailsSinceMs, now) + detailsTimeoutMs;
+  // Waiting is useless if the host has already missed the deadline for a comparison, or denies the listing of landings.
   const mayRespondSoon = graph.guessed === undefined && graph.areLandingsDenied?.() !== true;
   if (now < dueMs && mayRespondSoon) return { decision: { ...complete, wakeAtMs: dueMs }, isMissingDetails: true };
 
-  // A comment needs only the number of its pull request, and is useless without that.
+  // Decide again, and treat the pending queries as failed.
+  // A comment needs only the number of its pull request, so it can also do without the title and the other details.
   const { keepsRow } = getDestinationTraits(rule.config.type);
   const details: CommitGraph = {
     ...graph,
@@ -36,6 +38,7 @@ export function decideWithTimeout(
   const partial = decideReport({ ...input, details }, graph, now);
   if (partial.kind !== "awaitDetails" || keepsRow) return { decision: partial, isMissingDetails: true };
 
+  // As a last resort, omit all pull requests. This does not apply to a comment, which needs its pull request.
   const ledger = { ...emptyLedger, version: predictReceived(stream, rule).reportedVersion };
   const bare = decideReport({ ...input, details, ledger, pullRequestsPending: true }, graph, now);
   // A message that the rule rejects without its pull requests may be accepted with them.

@@ -65,13 +65,18 @@ export interface DecisionInput
   readonly details?: CommitGraph;
 }
 
-/** The decision for a rollout that the stream ignores, or observes for the first time; null for any other. */
+/**
+ * The decision for a rollout that the stream ignores, or that was already deployed when the stream first observed it. null for
+ * any other rollout, which `decideReport` handles.
+ */
 export function decideIfIgnored({ stream, rule, rollout }: ReportContext, now: number): ReportDecision | null {
   if (isMutedFor(rule, rollout.gitRepo)) return sendNothing("suspended");
   if (rollout.key.commit === unknownCommit) return sendNothing("firstObservation");
-  // The stream of a preview or an application may begin after its rollout has ended.
-  if (stream.origin !== "" || isFollowedSubject(stream.identity.subject) || isNewGitRepo(rollout, rule, now)) return null;
+  const hasObservedCommit = stream.origin !== "";
+  // The stream of a preview or an application may begin after its rollout has ended, and must still report that rollout.
+  if (hasObservedCommit || isFollowedSubject(stream.identity.subject) || isNewGitRepo(rollout, rule, now)) return null;
   if (listPossiblePositions(predictReceived(stream, rule)).length > 0) return null;
+  // A history also records what already runs at the first observation.
   if (rollout.phase === "ready" && !getDestinationTraits(rule.config.type).keepsRollouts) return { kind: "settled" };
   return rollout.phase === "deploying" && isAlreadySettled(rollout) ? sendNothing("firstObservation") : null;
 }
@@ -146,11 +151,12 @@ function selectCommitResults(
   const all = excludeAppliedFromBlame(changed, sources);
   // Mark no other commit as failed yet: the commit that the clusters run may soon count as deployed.
   const due = rollout.previous?.hasSettled === false ? all.filter(({ result }) => result !== "failed") : all;
-  const proven = omitsPullRequests ? due.filter((it) => !isSuccess(it) || hasRunItself(it, journal)) : due;
-  return filterResultsByApp(proven, sources);
+  // A message without pull requests has no ledger, so it reports a success only for a commit that was itself seen ready.
+  const reportable = omitsPullRequests ? due.filter((it) => !isSuccess(it) || hasRunItself(it, journal)) : due;
+  return filterResultsByApp(reportable, sources);
 }
 
-/** In a new or blocked GitRepo, only the ledger can show whether the commit affects it. */
+/** For a new ledger or a blocked GitRepo, only the ledger can show whether the commit affects the GitRepo. */
 function mayBeUnrelated({ rollout, rule, ledger }: MessageParams): boolean {
   return hasAppScope(rule) && (ledger.commit === "" || isOrWasBlocked(rollout));
 }
@@ -173,8 +179,9 @@ function prefetchRange(
   graph: CommitGraph,
 ): void {
   const { commit } = rollout.key;
-  const isDeferred = canListPullRequests(rule) && graph.preview === undefined && ledger.commit !== "" && ledger.commit !== commit;
-  if (isDeferred && stream.journal.commits.at(-1)?.commit !== commit) graph.landings(ledger.commit, commit);
+  const isLedgerAtOtherCommit = ledger.commit !== "" && ledger.commit !== commit;
+  const willNeedRange = canListPullRequests(rule) && graph.preview === undefined && isLedgerAtOtherCommit;
+  if (willNeedRange && stream.journal.commits.at(-1)?.commit !== commit) graph.landings(ledger.commit, commit);
 }
 
 /** Every state of a newly created GitRepo is reported: its rollout may have started between two evaluations. */
@@ -208,8 +215,9 @@ function decideMessage(
   return updateMs > now ? sendNothing("tooSoon", updateMs) : { kind: "send", message };
 }
 
-/** The decision about a message that can only change the text at the receiver; null if it does. */
+/** The decision about a message that can only change the text at the receiver; null if the message must be sent. */
 function decideByText({ stream, received, rule, rollout }: MessageParams, message: Message): ReportDecision | null {
+  // Just after a start, the text may be missing a cause that the previous process has reported.
   if (rollout.awaitsCause === true) return sendNothing("upToDate");
   // After a try with an unknown outcome, the text at the receiver is unknown.
   if (stream.head.verify) return null;

@@ -18,7 +18,7 @@ export interface DecisionContext extends ReportContext {
   readonly decision: ReportDecision;
 }
 
-/** Also records on the stream what prevents it from sending. */
+/** Applies the decision to the stream's queue, and records on the stream what prevents it from sending. */
 export function executeDecision(state: DeliveryState, context: DecisionContext, now: number): DeliveryEffect[] {
   return [...recordStale(context), ...updateQueue(state, context, now), ...recordUndecided(context)];
 }

@@ -33,9 +33,10 @@ export function addHistoryDetails(params: MessageParams, base: Message, graph: C
   if (message === null || listed === null) return null;
   const { ofBundles, ...landings } = listed;
   const listedAfter = findLateLedgerStart(params);
-  const isUnlisted = hasLedgerGap(params) && listedAfter === undefined;
+  const hasUnexplainedGap = hasLedgerGap(params) && listedAfter === undefined;
   // A chart has no pull requests that could be missing.
-  const isGuessed = (isUnlisted || params.pullRequestsPending === true) && getHelmOpName(rollout.gitRepo.name) === null;
+  const isListIncomplete =
+    (hasUnexplainedGap || params.pullRequestsPending === true) && getHelmOpName(rollout.gitRepo.name) === null;
   const landingsCount = Math.max(listAffectedPullRequests(message).length, landings.pushes?.length ?? 0);
   const { firstLine: title, author } = toMessageCommitText(
     graph.commitText?.(rollout.key.commit) ?? { firstLine: "", author: "" },
@@ -48,7 +49,7 @@ export function addHistoryDetails(params: MessageParams, base: Message, graph: C
     author,
     error: formatFullError(rollout.failure),
     readyMs: (rollout.phase === "ready" && journal.readyMs) || undefined,
-    mayLackPullRequests: isGuessed || landingsCount >= limits.pullRequestsMax || undefined,
+    mayLackPullRequests: isListIncomplete || landingsCount >= limits.pullRequestsMax || undefined,
     listedAfter,
     versions: listRolloutVersions(params),
     gate,
@@ -70,6 +71,7 @@ function listUnreadableApps({ rollout, ledger }: MessageParams): readonly string
 /** The commit at which the ledger began, if that is its only gap, and the history got that commit's success before then. */
 function findLateLedgerStart(params: MessageParams): string | undefined {
   const [first, ...later] = params.journal.commits;
+  // `gapVersion` is the ledger's version at its latest gap. If that is its first version, there has been no other gap.
   const isOnlyGap = hasLedgerGap(params) && params.ledger.gapVersion === emptyLedger.version + 1;
   return isOnlyGap && first !== undefined && later.length > 0 && showsSuccess(first) ? first.commit : undefined;
 }
@@ -89,6 +91,7 @@ type HistoryInput = Pick<
 /** The event to send again if the history is outdated, although the commit's phase is the same. */
 export function getHistoryResendEvent(input: HistoryInput): EventType | null {
   const { acknowledged, shownText } = input.received;
+  // Without a known last event, there is nothing to repeat.
   if (acknowledged === null || acknowledged.event === "any") return null;
   if (isCurrentExceptCauses(input) && shownText.includes(getCausesFingerprint(input.rollout) ?? "")) return null;
   return acknowledged.event === "GitRepoRolledBack" ? "GitRepoReady" : acknowledged.event;
@@ -101,10 +104,10 @@ export function getHistoryResendEvent(input: HistoryInput): EventType | null {
 export function isCurrentExceptCauses(input: HistoryInput): boolean {
   const { received, journal, gate, rollout, ledger, eachCluster, pullRequestsPending } = input;
   // Clusters arrive one by one during a rollout, and flap during a crash loop. Neither may cost a write each time.
-  // So an earlier phase compares fewer of the hashes from `hashPlacement`.
-  const compared = { deploying: 1, failed: 2, ready: 3 }[rollout.phase];
+  // So "deploying" and "failed" compare only the first hashes from `hashPlacement`.
+  const hashCount = { deploying: 1, failed: 2, ready: 3 }[rollout.phase];
   const gitRepo = { ...rollout.gitRepo, app: getGitRepoApp(rollout.gitRepo) };
-  const placement = hashPlacement(gitRepo, compared > 1 ? listClusters({ rollout, eachCluster }) : []).slice(0, compared);
+  const placement = hashPlacement(gitRepo, hashCount > 1 ? listClusters({ rollout, eachCluster }) : []).slice(0, hashCount);
   const versions = listRolloutVersions({ rollout, ledger, journal });
   const text = fingerprintHistoryData({ change: journal.commits.at(-1)?.change, gate, versions, pullRequestsPending });
   const ofBundles = getBundlesFingerprint({ rollout, ledger, journal }) ?? "";

@@ -20,7 +20,9 @@ export function updateJournalReflog(journal: Journal, { stream, rollout }: Omit<
   const before = stream.journal.reflog ?? buildLegacyReflog(stream);
   // An application's commit comes from an image's tag, whatever branch the GitRepo follows.
   const followsRef = parseSubjectSourceName(stream.identity.subject) === undefined && rollout.isPinned !== true;
-  const reflog = updateReflog(markCommitRunning(before, journal.runs === commit ? "" : journal.runs), {
+  // `updateReflog` marks the rollout's own commit. "" matches no entry, and so marks nothing.
+  const otherRunningCommit = journal.runs === commit ? "" : journal.runs;
+  const reflog = updateReflog(markCommitRunning(before, otherRunningCommit), {
     commit,
     ref: followsRef ? rollout.gitRepo : null,
     isNew: stream.journal.commits.at(-1)?.commit !== commit,

@@ -47,6 +47,7 @@ function isWaitingDue(context: EventContext, { wasPhaseReported }: { readonly wa
   const lastEvent = context.received.acknowledged?.event;
   const isWaitUnreported = !wasPhaseReported || lastEvent === "GitRepoDeploying";
   if (isWaitUnreported && Math.min(slowMs, longMs) <= now) return true;
+  // `longMs` is Infinity if the rollout is not reported as waiting, for example because it has its outcome.
   const isStillWaiting = lastEvent === "GitRepoWaiting" && longMs !== Infinity;
   return isStillWaiting && (needsNewCause(context) || hasWaitBecomeLong(context, longMs, now));
 }
@@ -117,6 +118,7 @@ export function getResendEvent(
   const last = positions.at(-1);
   if (getDestinationTraits(rule.config.type).followsText === "never" || last?.commit !== rollout.key.commit) return null;
   if (rollout.phase === "deploying" && last.event === "GitRepoWaiting") return isAlreadySettled(rollout) ? null : last.event;
+  // Another attempt at a commit that has its outcome does not show it as deploying again.
   if (rollout.phase === "deploying") return isUnsettledEvent(last.event) ? "GitRepoDeploying" : null;
   if (rollout.phase === "ready") return commitResults.length > 0 ? "GitRepoReady" : null;
   return last.event === "GitRepoFailed" || last.event === "GitRepoDegraded" ? last.event : null;

@@ -49,6 +49,7 @@ export function orphanStream(state: DeliveryState, { stream, reason, graph = emp
   if (reason === "moved" || !(marksCommits || keepsRow)) return;
   if (marksCommits && (stream.rule === null || hasMarkLocationChanged(stream, stream.rule)))
     setOrphanRule(stream, buildClosingRule(stream, selectAccount(stream)));
+  // A closing message that is already queued is enough, unless some of its marks have just been dropped.
   if (marksCommits && reason === "unreported" && dropDeniedMarks(stream)) markUnsaved(state, stream, { isUrgent: false, now });
   else if (stream.queue.some((it) => it.event === "GitRepoRemoved")) return;
   if (marksCommits) withdrawWaitingMessages(stream);
@@ -89,6 +90,7 @@ function getClosingResults({ stream, reason, graph }: Required<OrphanOptions>): 
   const { journal, destinationType } = stream;
   const open = listOpenCommits(journal);
   const deactivates = isGone(reason) && getDestinationTraits(destinationType).showsEnvironment;
+  // The last success stands for the current deployment, which has ended.
   const active = deactivates ? journal.commits.filter((it) => it.shows !== "deployed" && showsSuccess(it)).slice(-1) : [];
   const commitResults = open.map(
     ({ commit, ...seenCommit }): { commit: string; result: CommitResult["result"] | "unknownYet" } => {
@@ -101,8 +103,8 @@ function getClosingResults({ stream, reason, graph }: Required<OrphanOptions>): 
     },
   );
   // A per-app status may be pending on a commit that Fleet skipped, which is not in the journal.
-  const skipped = stream.rule !== null && hasAppScope(stream.rule) ? stream.ledger.entries : [];
-  for (const { commit, state } of skipped)
+  const appEntries = stream.rule !== null && hasAppScope(stream.rule) ? stream.ledger.entries : [];
+  for (const { commit, state } of appEntries)
     if (state.status === "open" && journal.commits.every((it) => it.commit !== commit))
       commitResults.push({ commit, result: reason === "removed" ? "removed" : "unreported" });
   const known = commitResults.filter((it): it is CommitResult => it.result !== "unknownYet");
@@ -174,10 +176,10 @@ export function sweepOrphans(
 
 /** The time from which the stream can be deleted; Infinity if it must change first. */
 function getExpiryMs(stream: StreamState): number {
-  if (stream.orphanedFor === "" || isKept(stream) || stream.head.phase === "sending") return Infinity;
+  if (stream.orphanedFor === "" || isKeptIndefinitely(stream) || stream.head.phase === "sending") return Infinity;
   const isDone = isCleanupStream(stream.identity)
     ? isClosed(stream)
-    : stream.orphanedFor === "removed" && isFullyReported(stream);
+    : stream.orphanedFor === "removed" && canDeleteAtOnce(stream);
   const keptUntilMs = isDone ? 0 : stream.orphanedMs + (isStillReporting(stream) ? limits.giveUpMs : orphanKeptMs);
   // A recreated stream starts numbering at the current second (`takeNextSequence`), and must not reuse a number.
   return Math.max(keptUntilMs, (stream.sequence + 1) * 1_000);
@@ -187,7 +189,7 @@ function getExpiryMs(stream: StreamState): number {
  * True if the GitRepo and the rule still exist, which bounds the number of such streams. They may resume; send-result.ts
  * abandons their old messages.
  */
-function isKept({ orphanedFor, identity }: StreamState): boolean {
+function isKeptIndefinitely({ orphanedFor, identity }: StreamState): boolean {
   return orphanedFor === "muted" || orphanedFor === "suspended" || (orphanedFor === "vacant" && identity.subject === "");
 }
 
@@ -215,7 +217,8 @@ function abandon(stream: StreamState): DeliveryEffect[] {
   return queue.map((message) => ({ kind: "note", note: { kind: "abandoned", stream: key, message, rule, reason } }));
 }
 
-function isFullyReported(stream: StreamState): boolean {
+/** False if the stream has closed marks or rows as removed: it is then kept for a day (see `sweepOrphans`). */
+function canDeleteAtOnce(stream: StreamState): boolean {
   const { queue, acknowledged, destinationType } = stream;
   const { marksCommits, keepsRow } = getDestinationTraits(destinationType);
   const hasClosed = acknowledged?.event === "GitRepoRemoved" && (marksCommits || keepsRow);

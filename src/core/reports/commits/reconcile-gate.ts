@@ -92,11 +92,15 @@ export function reconcileGate(state: DeliveryState, input: GateInput, now: numbe
   return { ...result, wakeAtMs, checkAtMs: Math.min(result.checkAtMs, getNextGateCheckMs(gate, input)) };
 }
 
-/** False for a commit that may come from a late git webhook. It must not close the commit that really runs. */
+/**
+ * False for a commit that may come from a late git webhook, and so must not close the commit that really runs. A commit is
+ * confirmed if it is already tracked, is Fleet's desired commit, has an outcome, or descends from the tracked commit.
+ */
 function isCommitConfirmed({ journal }: StreamState, { rollout: { key, wanted, phase }, graph }: GateInput): boolean {
   const last = journal.commits.at(-1)?.commit ?? key.commit;
   if (key.commit === unknownCommit) return false;
-  return last === key.commit || wanted || phase !== "deploying" || graph.relation(last, key.commit) === "ahead";
+  const hasOutcome = phase !== "deploying";
+  return last === key.commit || wanted || hasOutcome || graph.relation(last, key.commit) === "ahead";
 }
 
 /** Makes the rollout's commit the last of the stream's journal, and finds the passed commits that Fleet has rolled back. */
@@ -136,6 +140,7 @@ function queueStatus(state: DeliveryState, context: GateContext, now: number): R
   if (message.event === "GitRepoReady" && isInUnreadyPeriod(gate)) return holdMessages(state, context, now);
   const last = stream.queue.at(-1);
   const isQueued = last !== undefined && isSameValue(last.gate, message.gate);
+  // Only a success needs watches that are up to date (`watchAgeMs`). Infinity exempts the other statuses.
   const watchedMs = message.event === "GitRepoReady" ? observation.watched.untilMs : Infinity;
   if (now >= watchedMs + (isQueued ? watchAgeMs.toWait : watchAgeMs.toQueue))
     return { ...holdMessages(state, context, now), checkAtMs: now };
@@ -147,12 +152,13 @@ function queueStatus(state: DeliveryState, context: GateContext, now: number): R
 /** The text that the message's commit shows; "" if that is not certain, or if another commit needs a write. */
 function getConfirmedText(stream: StreamState, { commit, commitResults }: Message): string {
   const { queue, head, acknowledged, journal } = stream;
-  const isOurs =
+  const isAcknowledged =
     acknowledged?.commit === commit && acknowledged.event !== "GitRepoRemoved" && journal.commits.at(-1)?.shows !== "";
-  return isOurs && queue.length === 0 && !head.verify && commitResults.length === 0 ? stream.shownText : "";
+  const mayBeOverwritten = queue.length > 0 || head.verify;
+  return isAcknowledged && !mayBeOverwritten && commitResults.length === 0 ? stream.shownText : "";
 }
 
-/** Sends nothing for now. A withdrawn message may have been partly delivered. */
+/** Sends nothing for now. A withdrawn message may have been partly delivered, so the shown text becomes unknown. */
 function holdMessages(state: DeliveryState, { stream, rule }: Pick<GateContext, "stream" | "rule">, now: number): Result {
   if (stream.queue.length > 0) invalidateShownText(stream);
   return { ...idle, effects: withdrawStaleMessages(state, { stream, rule }, now) };
@@ -171,9 +177,10 @@ function buildGateMessage(context: GateContext, now: number): Message {
   const current = buildCurrentGateStatus(gate, { ...context, rollout });
   const replaced = stream.journal.commits.slice(0, -1).flatMap((seenCommit) => {
     const status = buildReplacedGateStatus(seenCommit.commit, gate, context);
-    const isClosed =
+    // A status that replaces only a pending one needs an open commit. Any other needs an existing mark with another result.
+    const needsNoWrite =
       status.overwrites === "pending" ? !isCommitOpen(seenCommit) : seenCommit.shows === "" || seenCommit.shows === status.result;
-    return isClosed ? [] : [status];
+    return needsNoWrite ? [] : [status];
   });
   const content = {
     pullRequests: [],

@@ -32,7 +32,7 @@ export function recordObservation(state: DeliveryState, context: ObservationCont
   recordRollout(state, { stream, rule, rollout, memory, decision, quietMs }, now);
   // An unconfirmed commit may come from a late git webhook, so it is not added to the stream's journal.
   if (decision.kind === "unconfirmed" || isSuspendedOrBaseline(decision)) return;
-  // A new tip is no reason to write sooner, because the stored one stays true.
+  // Moving the journal's tip (tip.ts) does not affect `quietMs`, because the stored tip stays valid.
   const kept = getDestinationTraits(rule.config.type).marksCommits ? advanceJournalTip(seen, timedGraph) : seen;
   if (kept === stream.journal && ledger === stream.ledger) return;
   recordJournal(stream, kept);
@@ -42,8 +42,10 @@ export function recordObservation(state: DeliveryState, context: ObservationCont
 
 /** How long the observation may stay unsaved if its commit has changed nothing so far; null in any other case. */
 function getQuietFlushMs({ stream, rollout, memory, decision }: ContextWithMemory, journal: Journal): number | null {
+  // Only the decisions "nothing", "awaitGit" and "awaitDetails" have `wakeAtMs`.
   const sendsNothing = "wakeAtMs" in decision && stream.queue.length === 0;
   if (!sendsNothing || !isQuietJournalStep(stream.journal, journal)) return null;
+  // Another stream stores the GitRepo's memory.
   if (memory === "") return lazyFlushMs;
   // The GitRepo's memory contains the deadlines, and the `explain` command reads there that the commit was confirmed.
   if (rollout.phase !== "ready") return limits.storedSinceMs;

@@ -26,11 +26,15 @@ export function requeueDisplaced({ stream, rule }: { stream: StreamState; rule: 
     );
     if (admission.kind !== "admit") break;
     dropMessagesToRequeue(stream, 1);
-    if (admission.relation === "behind" && admission.base !== rolledBackFrom) continue;
+    // An older commit is expected only in a message about the rollback from the receiver's commit.
+    const isStale = admission.relation === "behind" && admission.base !== rolledBackFrom;
+    if (isStale) continue;
     const { relation, epoch, base: previousCommit } = admission;
-    const isListed = (number: number) =>
+    const isInQueuedSuccess = (number: number) =>
       stream.queue.some((it) => it.event === "GitRepoReady" && it.pullRequests.some((other) => other.number === number));
-    const pullRequests = message.pullRequests.filter((it) => message.event === "GitRepoRolledBack" || !isListed(it.number));
+    const pullRequests = message.pullRequests.filter(
+      (it) => message.event === "GitRepoRolledBack" || !isInQueuedSuccess(it.number),
+    );
     overflowed += addToQueue(stream, rule, { ...message, pullRequests, relation, epoch, previousCommit }).overflowed;
   }
   return overflowed;

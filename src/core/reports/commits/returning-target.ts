@@ -5,9 +5,9 @@ import { isRuleForStream } from "../../state/rule-for-deleted-git-repo.ts";
 import type { ReportContext } from "../context.ts";
 
 /**
- * Deletes the stream of a target that comes back, as with an override, if the targets that had its clusters meanwhile have all
- * reported the commit. It then starts like a new target, and does not repeat their success. The stream of a status is kept: a
- * status has its target in its name, so it is still missing.
+ * Handles a target that was gone and comes back, for example through an override. Other targets had its clusters meanwhile. If
+ * they have all reported the commit, the returning target's stream is deleted, so that it starts like a new one and does not
+ * repeat their success. The stream of a status is kept: each target has its own status, which the others have not written.
  */
 export function resetIfReportedByOthers(
   state: DeliveryState,
@@ -15,6 +15,7 @@ export function resetIfReportedByOthers(
   now: number,
 ): void {
   const stream = state.streams.get(toStreamKey(identity));
+  // Only an orphan is returning. Deleting it must not lose a queued message, or the recovery of an open failure.
   if (stream === undefined || stream.orphanedFor === "" || stream.queue.length > 0 || stream.hasOpenFailure) return;
   if (!getDestinationTraits(rule.config.type).repeatsMessage || "perCommit" in rule.config) return;
   const others = listStreamsByName(state, getStreamGitRepoName(stream))
@@ -25,11 +26,13 @@ export function resetIfReportedByOthers(
 }
 
 /**
- * A vacant target also comes back when a cluster joins it, which must be reported. So for it, only a target that was just removed
- * counts.
+ * True if the target of `other` may have had the clusters of `stream` while `stream` was an orphan. A target without clusters
+ * ("vacant") also comes back when a cluster joins it, which must be reported. So in that case, `other` counts only if its target
+ * was just removed from the rule.
  */
 function mayHaveHadClusters(other: StreamState, { stream, rule }: Omit<ReportContext, "rollout">): boolean {
-  if (other.orphanedFor !== "" && other.orphanedMs <= stream.orphanedMs) return false;
+  const wasOrphanedFirst = other.orphanedFor !== "" && other.orphanedMs <= stream.orphanedMs;
+  if (wasOrphanedFirst) return false;
   if (stream.orphanedFor !== "vacant") return stream.orphanedFor === "unreported";
   return other.orphanedFor === "" && rule.targets.targets.every((it) => it.name !== other.identity.target);
 }

@@ -49,7 +49,7 @@ export function detectRollback(
   const { acknowledged } = received;
   const hasEnded = (from: string) => acknowledged?.rolledBackFrom === from && impliesDeployed(acknowledged.event);
   if (admission.relation === "behind") {
-    // If an unfinished rollback goes further back, report it from its first start, so that it covers all removed commits.
+    // If an unfinished rollback from C to B continues to A, report it as from C, so that it covers all removed commits.
     const startCommit = positions.findLast((it) => it.commit === admission.base)?.rolledBackFrom ?? "";
     const toStart = startCommit === "" || hasEnded(startCommit) ? null : graph.relation(startCommit, admission.commit);
     if (toStart === "unknownYet") return null;

@@ -11,23 +11,26 @@ import { amendLastMessage } from "../../delivery/stream/queue.ts";
 import { endFailureThread } from "../../delivery/stream/thread.ts";
 import { clearAlertedReceivers } from "../../delivery/stream/alerted-receivers.ts";
 
-// Events that a receiver is not subscribed to still change its position, and the next message is compared with that position.
+// A receiver's position is the last commit and event that it got, and the next message is compared with that position. This file
+// records the events that a receiver is not subscribed to. For example, a receiver that subscribes only to failures gets no
+// message when a commit recovers, but must get one if that commit fails again.
 
 /**
  * Counts a success that the receiver is not subscribed to as reported, so that the next failure is reported again. If the
  * receiver got no message about this commit, its position stays, and the commit becomes `runningUnreported`. Returns true if the
- * stream changed.
+ * stream changed. A stream that marks commits is never changed.
  */
 export function recordFilteredSuccess({ stream, rule, rollout }: ReportContext): boolean {
   const position = getLastPosition(stream, rule);
   const isRecovered = position?.commit === rollout.key.commit && !isDeployedEvent(position.event);
-  const running = position?.commit === rollout.key.commit ? "" : rollout.key.commit;
-  const isRecorded = ((getLastKeptMessage(stream, rule) ?? stream).runningUnreported ?? "") === running && !isRecovered;
+  // "" means none: the receiver got a message about the running commit.
+  const unreportedCommit = position?.commit === rollout.key.commit ? "" : rollout.key.commit;
+  const isRecorded = ((getLastKeptMessage(stream, rule) ?? stream).runningUnreported ?? "") === unreportedCommit && !isRecovered;
   if (getDestinationTraits(stream.destinationType).marksCommits || isRecorded) return false;
   clearOpenFailure(stream);
   clearAlertedReceivers(stream);
   if (getLastKeptMessage(stream, rule) === undefined) endFailureThread(stream);
-  recordRunningUnreported(stream, rule, running);
+  recordRunningUnreported(stream, rule, unreportedCommit);
   if (isRecovered) endWithoutReport(stream, rule, "GitRepoReady");
   return true;
 }

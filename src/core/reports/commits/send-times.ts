@@ -53,9 +53,12 @@ export function getEarliestSendMs(params: MessageParams, now: number): number {
   if (focus?.isAdditional === true && received.acknowledged?.commit === rollout.key.commit)
     return getNextFailureDueMs({ stream, rule }, focus);
   const { marksCommits, keepsRollouts } = getDestinationTraits(rule.config.type);
-  // The clusters and the cause of a crash loop can change all the time.
+  // The clusters and the cause of a crash loop can change all the time, so a history gets these changes after a pause.
   if (keepsRollouts && params.isRestated && isCurrentExceptCauses(params)) return stream.lastSentMs + limits.pendingUpdateMs;
-  if (event !== "GitRepoDeploying" || !(marksCommits || keepsRollouts) || rolledBackFrom !== "") return now;
+  const showsPending = event === "GitRepoDeploying" && (marksCommits || keepsRollouts);
+  const isRollback = rolledBackFrom !== "";
+  if (!showsPending || isRollback) return now;
+  // With `scope: apps`, the message of a GitRepo that is still deploying may carry the outcomes of single commits.
   return hasAppScope(rule) && (hasLedgerUpdates(params) || isAppOutcomeDue(params)) ? now : getPendingFromMs(rollout);
 }
 

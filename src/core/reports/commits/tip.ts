@@ -12,17 +12,18 @@ import type { CommitGraph } from "../../state/commit-graph.ts";
  */
 export function advanceJournalTip(journal: Journal, graph: Pick<CommitGraph, "relation">): Journal {
   const { commits, runs } = journal;
-  const running = commits.findLastIndex((it) => it.commit === runs);
-  const tip = commits.findLastIndex((it) => it.isTip === true);
-  if (running <= tip) return journal;
+  const runningIndex = commits.findLastIndex((it) => it.commit === runs);
+  const tipIndex = commits.findLastIndex((it) => it.isTip === true);
+  if (runningIndex <= tipIndex) return journal;
   const relateToRunning = (seenCommit: SeenCommit) => graph.relation(seenCommit.commit, runs);
-  const fromTip = commits[tip] && relateToRunning(commits[tip]);
+  const fromTip = commits[tipIndex] && relateToRunning(commits[tipIndex]);
   if (fromTip === "unknownYet") return journal;
-  // Newest first and one at a time, because each response may resolve the older ones.
-  const unchecked = commits.slice(fromTip === "ahead" ? tip + 1 : 0, running).reverse();
+  // If the running commit descends from the tip, the commits up to the tip need no check. The others are compared
+  // newest first and one at a time, because each response may resolve the older ones.
+  const unchecked = commits.slice(fromTip === "ahead" ? tipIndex + 1 : 0, runningIndex).reverse();
   if (!unchecked.every((it) => ["ahead", "diverged"].includes(relateToRunning(it)))) return journal;
   const updated = commits.map((it, index): SeenCommit => {
-    if (index === running) return { ...it, isTip: true };
+    if (index === runningIndex) return { ...it, isTip: true };
     if (it.isTip !== true) return it;
     const { isTip: _isTip, ...rest } = it;
     return rest;
@@ -42,11 +43,12 @@ export function listUnsettledCommits(
   const tip = commits.findLast((it) => it.isTip === true);
   const current = commits.at(-1);
   if (tip === undefined || current === undefined || runs === "") return others;
-  const isOffTip = (commit: string) => !["same", "ahead", "unknownYet"].includes(relation(tip.commit, commit));
-  if ([current.commit, runs].some(isOffTip)) return others;
-  // The commits that arrived with the running commit share its failure.
-  const ranBefore = current.commit === runs && current.outcome !== "ran" ? others.findLastIndex(hasCommitRun) + 1 : Infinity;
-  const end = Math.min(commits.indexOf(tip), ranBefore);
+  const mayOmitTip = (commit: string) => !["same", "ahead", "unknownYet"].includes(relation(tip.commit, commit));
+  if ([current.commit, runs].some(mayOmitTip)) return others;
+  // The commits that arrived with the running commit share its failure, so they are listed even if they are before the tip.
+  const isRunningUnhealthy = current.commit === runs && current.outcome !== "ran";
+  const firstArrivedIndex = isRunningUnhealthy ? others.findLastIndex(hasCommitRun) + 1 : Infinity;
+  const end = Math.min(commits.indexOf(tip), firstArrivedIndex);
   return others.filter((it, index) => index >= end || !isMarkFinal(it) || isRollbackInReflog(reflog, it.commit, runs));
 }
 

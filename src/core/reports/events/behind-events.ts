@@ -51,13 +51,14 @@ export function reportBehind(
   const subscribers = rules
     .filter((it) => it.target === "" && wantsBehindEvents(it))
     .map((it) => toSubscriber(state, it, gitRepo));
-  const isExpected = subscribers.length > 0 && shouldFollowBranch(gitRepo);
-  const isOpen = subscribers.some((it) => it.hasStream);
-  const neededMs = [...subscribers.map((it) => getOverdueMs(it.rule, subject)), ...(isOpen ? [memory.startedMs] : [])];
+  const shouldFollow = subscribers.length > 0 && shouldFollowBranch(gitRepo);
+  const hasOpenStream = subscribers.some((it) => it.hasStream);
+  // The head is needed when a report becomes due. An open stream also needs it after each new rollout, which may resolve it.
+  const neededMs = [...subscribers.map((it) => getOverdueMs(it.rule, subject)), ...(hasOpenStream ? [memory.startedMs] : [])];
   const { head, wakeAtMs } =
-    isExpected || isOpen ? watchBranchHead(state, { ...subject, neededMs }, now) : { head: null, wakeAtMs: Infinity };
-  const isUnknown = isExpected && head === null;
-  const hasChanged = !isUnknown && recordBehind(memory, isExpected && head?.sha !== memory.key?.commit, now);
+    shouldFollow || hasOpenStream ? watchBranchHead(state, { ...subject, neededMs }, now) : { head: null, wakeAtMs: Infinity };
+  const isHeadUnknown = shouldFollow && head === null;
+  const hasChanged = !isHeadUnknown && recordBehind(memory, shouldFollow && head?.sha !== memory.key?.commit, now);
   const effects = subscribers.flatMap((subscriber) => {
     const bare = buildBehindMessage(subscriber, { ...subject, head }, now);
     const message = bare && setAcceptedStages(subscriber.rule, bare, getStages(subscriber.rule));
@@ -68,7 +69,7 @@ export function reportBehind(
       now,
     );
   });
-  // The memory is stored at the GitRepo's next evaluation.
+  // The memory is stored at the GitRepo's next evaluation, so a change requests one immediately.
   return { wakeAtMs: hasChanged ? now : wakeAtMs, effects };
 }
 
@@ -94,18 +95,20 @@ function buildBehindMessage(
   now: number,
 ): Message | null {
   const { gitRepo, memory, head } = subject;
-  const shown = memory.key?.commit ?? "";
+  const fleetCommit = memory.key?.commit ?? "";
   const content = { target: "", gitRepo, key: memory.key };
-  const hasMoved = reported !== null && !isAttemptAt(reported.attempt, shown);
+  const hasFleetCommitChanged = reported !== null && !isAttemptAt(reported.attempt, fleetCommit);
   if (head !== null && head.requestedMs >= getOverdueMs(rule, subject)) {
-    const state = shown === "" ? "it has no commit yet" : `it is still on ${shortenSha(shown)}`;
+    const state = fleetCommit === "" ? "it has no commit yet" : `it is still on ${shortenSha(fleetCommit)}`;
     const failure = `${state}; check Fleet's webhook and its gitjob controller`;
     const message = composeEventMessage({ ...content, event: "GitRepoBehind", startedMs: memory.behindMs, failure }, now);
-    const commit = reported?.event === "GitRepoBehind" && !hasMoved ? reported.commit : head.sha;
-    return { ...message, commit, previousCommit: shown, relation: "unknownEver" };
+    const commit = reported?.event === "GitRepoBehind" && !hasFleetCommitChanged ? reported.commit : head.sha;
+    return { ...message, commit, previousCommit: fleetCommit, relation: "unknownEver" };
   }
   // A busy branch may always be one push ahead. A new commit shows that Fleet follows, unless it may come from a late webhook.
-  const follows = head !== null && (head.sha === shown || (hasMoved && !mayBeLateWebhook(shown, gitRepo)));
+  const follows =
+    head !== null && (head.sha === fleetCommit || (hasFleetCommitChanged && !mayBeLateWebhook(fleetCommit, gitRepo)));
+  // A pinned GitRepo follows no branch, so it counts as caught up.
   if (!follows && gitRepo.revision === "") return null;
   const message = composeEventMessage({ ...content, event: "GitRepoCaughtUp", startedMs: now, failure: "" }, now);
   return reported?.event === "GitRepoCaughtUp" ? { ...message, commit: reported.commit } : message;

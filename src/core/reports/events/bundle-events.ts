@@ -40,7 +40,7 @@ export function reportBundles(
 ): { wakeAtMs: number; effects: DeliveryEffect[] } {
   const { states, wakeAtMs } = computeBundleStates(partition, now);
   const effects: DeliveryEffect[] = [];
-  let next = wakeAtMs;
+  let nextWakeMs = wakeAtMs;
   for (const rule of rules) {
     const reported = getReportedBundles(state, { rule, partition, states: states.get(rule.target) ?? [] });
     const present = new Set<string>();
@@ -50,10 +50,10 @@ export function reportBundles(
       if (result === "full") isFull = true;
       else effects.push(...result);
     }
-    if (isFull) next = Math.min(next, now + streamRetryMs);
+    if (isFull) nextWakeMs = Math.min(nextWakeMs, now + streamRetryMs);
     effects.push(...releaseAbsentStreams(state, { rule, reported, present, isFull }, now));
   }
-  return { wakeAtMs: next, effects };
+  return { wakeAtMs: nextWakeMs, effects };
 }
 
 interface BundleToReport {
@@ -65,6 +65,7 @@ interface BundleToReport {
   readonly present: Set<string>;
 }
 
+/** Reports one bundle on one cluster. Returns "full" if that needs a new stream, and the rule has reached its limit. */
 function reportBundle(
   state: CoreState,
   { rule, partition, reported, bundle, present }: BundleToReport,
@@ -81,6 +82,7 @@ function reportBundle(
   const hasStream = state.delivery.streams.has(key);
   if (!hasStream && !isReportable) return [];
   if (!hasStream && reported.open.size >= limits.eventStreamsMax) return "full";
+  // An "open" bundle has no outcome yet, so there is no message.
   const current =
     bundle.state === "open" ? null : buildBundleMessage({ rule, partition, bundle, event: eventByState[bundle.state] }, now);
   const message =
@@ -143,6 +145,7 @@ function releaseAbsentStreams(
   for (const key of reported.open) {
     if (present.has(key)) continue;
     const stream = state.delivery.streams.get(key);
+    // The response to the request in flight still needs the stream.
     if (stream?.head.phase === "sending") continue;
     const removal = stream && reportBundleGone(state.delivery, { stream, rule }, now);
     if (removal !== undefined) {

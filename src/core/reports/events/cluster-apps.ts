@@ -17,7 +17,7 @@ export function createClusterAppFinder(state: CoreState, now: number): (cluster:
   const cache = new Map<string, ReadonlyMap<string, readonly AppIdentity[]>>();
   return (cluster) => {
     const key = toObjectKey(cluster.namespace, cluster.name);
-    // The watch of BundleDeployments can be ahead of the watch of Clusters.
+    // The watch of BundleDeployments can be ahead of the watch of Clusters, so deleted BundleDeployments (`losses`) count too.
     const uids = new Set([...state.inventory.listGitReposOn(cluster), ...state.losses.gitRepoUids()]);
     const apps = [...uids].map((uid) => {
       const byCluster = cache.get(uid) ?? groupAppsByCluster(state, uid, now);
@@ -72,13 +72,14 @@ export function createReceiverAppFilter(
       .filter(
         (rule) => gitRepo && !isMutedFor(rule, gitRepo) && findClusterRule(state, { rules: [rule], cluster }, now) !== undefined,
       )
-      .map((rule) => ({ rule, own, isForeign: gitRepo?.namespace !== cluster.namespace }));
+      .map((rule) => ({ rule, own, isInOtherNamespace: gitRepo?.namespace !== cluster.namespace }));
   });
   const byReceiver = Map.groupBy(reported, (it) => getReceiverKey(it.rule));
   return (receiverRule) =>
     (byReceiver.get(getReceiverKey(receiverRule)) ?? [])
-      // A tenant that has customized the request can read it, whatever the address.
-      .filter(({ rule, isForeign }) => !isForeign || (rule.owner ?? receiverRule.owner) === undefined)
+      // A tenant that has customized the request (`owner`) can read it, whatever the address.
+      // So such a request gets no apps from outside the cluster's namespace.
+      .filter(({ rule, isInOtherNamespace }) => !isInOtherNamespace || (rule.owner ?? receiverRule.owner) === undefined)
       .flatMap(({ rule, own }) => own.map((app) => ({ app, rule })))
       .filter((it) => passesFilter(state, cluster, it));
 }

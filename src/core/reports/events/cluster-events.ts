@@ -43,8 +43,8 @@ interface ClusterReportContext {
   /** The keys of the streams that have a cluster and a rule. */
   readonly open: Set<string>;
   /**
-   * By `getWatchKey`: the destinations that have watched clusters before this check, and the offline events that they have
-   * received.
+   * By `getWatchKey`. Without a cluster name: the streams that record that a destination watched the namespace before this
+   * check. With a cluster name: the streams that have delivered that cluster's offline event.
    */
   readonly watchStreams: () => ReadonlyMap<string, readonly StreamState[]>;
   readonly getApps: (cluster: ClusterRecord) => ClusterApps;
@@ -142,28 +142,30 @@ function reportToDestination(
   const { receivers, statuses, affected, open, watchStreams, getApps } = context;
   const newReceivers = new Set(receivers.filter((receiver) => !recordWatching(state, { ...context, receiver }, now)));
   const allowed = new Map<string, ReadonlySet<ClusterLiveness>>();
-  const isAllowed = (status: ClusterLiveness, { targets: own, hasPresetEvents }: Rule) => {
+  const isToleratedOffline = (status: ClusterLiveness, { targets: own, hasPresetEvents }: Rule) => {
     if (!allowed.has(own.key)) allowed.set(own.key, findAllowedOffline(state, { statuses, own }, now));
     // A rule that lists its events explicitly gets every offline cluster, regardless of `maxOffline`.
     return hasPresetEvents === true && allowed.get(own.key)?.has(status) === true;
   };
   const effects: DeliveryEffect[] = [];
-  let count = 0;
+  let streamCount = 0;
   for (const status of affected) {
     const { cluster } = status;
     for (const { receiver, rule, identity } of listClusterStreams(state, { receivers, cluster }, now)) {
       const existing = state.delivery.streams.get(toStreamKey(identity));
       const isFirstCheck = newReceivers.has(receiver) && !isUndelivered(watchStreams(), { identity, rule, cluster });
+      // At a first check, an "unproven" cluster is recorded as offline too, so that it is not reported as a new outage later.
       const isOffline =
-        (isOfflineForRule(rule, status) || (isFirstCheck && status.state === "unproven")) && !isAllowed(status, rule);
-      if (existing === undefined && (!isOffline || count >= limits.eventStreamsMax)) continue;
+        (isOfflineForRule(rule, status) || (isFirstCheck && status.state === "unproven")) && !isToleratedOffline(status, rule);
+      if (existing === undefined && (!isOffline || streamCount >= limits.eventStreamsMax)) continue;
+      // null: no offline event is due, because the cluster is not offline, is already reported, or is not for this receiver.
       const apps =
         isOffline && shouldReportOffline(existing, rule)
           ? selectAppsToName(state, { receiver, rule, apps: getApps(cluster) })
           : null;
       if (existing === undefined && apps === null) continue;
       open.add(toStreamKey(identity));
-      count += 1;
+      streamCount += 1;
       const message = isBackOnline(status, existing)
         ? composeClusterMessage(state, { rule, cluster, event: "ClusterOnline" }, now)
         : null;
@@ -223,6 +225,7 @@ function recordWatching(
   { receiver, statuses, open }: ClusterReportContext & Pick<ReceiverStream, "receiver">,
   now: number,
 ): boolean {
+  // `listActiveReceivers` returns no receiver without a rule, and each workspace has a cluster.
   const [rule] = receiver.rules as [Rule];
   const [{ cluster }] = statuses as [ClusterLiveness];
   const identity = buildWatchIdentity(rule, cluster.namespace, receiver.override);

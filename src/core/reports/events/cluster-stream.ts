@@ -17,7 +17,7 @@ import { type ClusterLiveness, getOutageWindowMs } from "./liveness.ts";
 
 // The messages of one cluster's stream. cluster-events.ts decides which streams exist.
 
-/** Each offline cluster stores its message, and there may be a thousand. */
+/** The most apps that a message names. Each offline cluster stores its message, and there may be a thousand clusters. */
 const listedMax = 20;
 
 interface ClusterStream {
@@ -42,7 +42,10 @@ export function shouldReportOffline(stream: StreamState | undefined, rule: Rule)
   return stream === undefined || !isReportedOffline(stream) || needsToPage(stream, rule);
 }
 
-/** A cluster that was reported early has the state "late", although it has not checked in since. */
+/**
+ * True if the cluster has checked in again. A cluster that was reported early (`ClusterLiveness.isEarly`) can have the state
+ * "late" without a new check-in. So a late cluster is back only if it has checked in since its shared alert opened.
+ */
 export function isBackOnline({ state, lastCheckinMs }: ClusterLiveness, stream: StreamState | undefined): boolean {
   return state === "online" || (state === "late" && lastCheckinMs > (stream?.sharedAlert?.openedMs ?? -Infinity));
 }
@@ -59,6 +62,7 @@ export function reportClusterOffline(state: CoreState, offline: OfflineCluster, 
     if (isFirstCheck || wantsReturn) recordUnsentEvent(state.delivery, { identity, rule, message }, now);
     return [];
   }
+  // The destination has become a pager. Clear what it has received, so that the event is sent again.
   if (existing !== undefined && needsToPage(existing, rule)) clearPositions(existing);
   const joinCriteria = { facts: [], sinceMs: lastCheckinMs, windowMs: getOutageWindowMs(cluster) };
   return reportEvent(state.delivery, { identity, rule, message, isNormal: false, joinCriteria }, now).effects;
@@ -74,11 +78,12 @@ export function reportOfflineEnd(
   now: number,
 ): DeliveryEffect[] {
   const existing = delivery.streams.get(toStreamKey(identity));
+  // An event that was only recorded (`recordUnsentEvent`) has no sequence number, and is not in the queue.
   const wasSent = existing !== undefined && isReportedOffline(existing) && (existing.sequence > 0 || existing.queue.length > 0);
-  // The cluster's labels may have changed since `when` accepted its offline event.
-  const passes =
+  // The cluster's labels may have changed since `when` accepted its offline event, so `when` must not block the resolve.
+  const skipsFilter =
     wasSent && message !== null && (isPager(configured.config) || mayAcceptEvent(configured, { type: message.event }));
-  const rule = keepPagerOrder(passes ? { ...configured, when: null } : configured);
+  const rule = keepPagerOrder(skipsFilter ? { ...configured, when: null } : configured);
   return reportEvent(delivery, { identity, rule, message, isNormal: true, joinCriteria: noJoinCriteria }, now).effects;
 }
 
@@ -91,13 +96,13 @@ function keepPagerOrder(rule: Rule): Rule {
  * The rule without its `when`, if the filter of one of the cluster's apps accepts the message for that app. The rule's own filter
  * may need an app, or an override may have replaced it.
  */
-export function applyAppFilters(own: Rule, message: Message, apps: readonly RoutedApp[]): Rule {
-  if (evaluateRuleFilter(own, message).kind === "yes") return own;
-  const document = buildFilterData(message, own.installation);
+export function applyAppFilters(rule: Rule, message: Message, apps: readonly RoutedApp[]): Rule {
+  if (evaluateRuleFilter(rule, message).kind === "yes") return rule;
+  const document = buildFilterData(message, rule.installation);
   const accepts = ({ app, rule: { events, when } }: RoutedApp) =>
     events.has(message.event) &&
     (when === null || when.evaluate({ ...document, ...buildAppData({ listed: [app], count: 1 }) }).kind === "yes");
-  return apps.some(accepts) ? { ...own, when: null } : own;
+  return apps.some(accepts) ? { ...rule, when: null } : rule;
 }
 
 interface ClusterEvent {

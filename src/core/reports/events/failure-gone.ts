@@ -34,6 +34,7 @@ export function reportFailureGone(
   { stream, rule, isDeleted = false, isStillDeployed = false }: RemovedStream,
   now: number,
 ): void {
+  // orphan.ts closes the marks and comments on a git host. A stream with a subject is not the rollout's own stream.
   if (rule === null || isOnHost(rule.config) || stream.identity.subject !== "") return;
   if (isStillDeployed && isHistoryRule(rule)) return;
   const ends = findWhatRemovalEnds(stream, rule, isDeleted ? "gitRepo" : "target");
@@ -43,8 +44,8 @@ export function reportFailureGone(
   if (!mayAcceptEvent(rule, { type: "GitRepoRemoved", endsFailure })) return;
   const message = buildClosingMessage(stream, { commitResults: [], pullRequests: [] }, now);
   // A receiver that subscribes to every deletion gets this one from `reportGitRepoRemoved`, and must not get it twice.
-  const isOfWhole = isDeleted && !isHistoryRule(rule) && rule.target === "" && endsRollout === undefined;
-  if (isOfWhole && evaluateRuleFilter(rule, message).kind === "yes") return;
+  const isPlainGitRepoDeletion = isDeleted && !isHistoryRule(rule) && rule.target === "" && endsRollout === undefined;
+  if (isPlainGitRepoDeletion && evaluateRuleFilter(rule, message).kind === "yes") return;
   setOrphanRule(stream, rule);
   state.active.add(stream);
   const { kind } = addToQueue(stream, rule, {
@@ -63,6 +64,7 @@ function findWhatRemovalEnds(
 ): { readonly endsFailure: boolean; readonly endsRollout: Message["endsRollout"] } | null {
   const last = stream.queue.at(-1);
   const { hasOpenFailure, acknowledged } = predictReceived(stream, rule);
+  // A history gets every removal, so any state that it has received counts as an open failure.
   const isOpenHistory = isHistoryRule(rule) && acknowledged !== null && acknowledged.event !== "GitRepoRemoved";
   const isFailureQueued = last?.rollout.phase === "failed";
   const isRemovalQueued = last?.event === "GitRepoRemoved";

@@ -31,14 +31,15 @@ export function reportGitRepoAdded(
 ): DeliveryEffect[] {
   if (rule.target !== "" || !wantsGitRepoEvents(rule)) return [];
   const identity = buildGitRepoIdentity(rule, gitRepo);
-  const known = state.delivery.streams.get(toStreamKey(identity));
+  const existing = state.delivery.streams.get(toStreamKey(identity));
   // A queued message is sent with the current rule, whether that subscribes to `GitRepoAdded` or `GitRepoRemoved`.
-  if (known !== undefined) applyStreamRule(state.delivery, { stream: known, rule }, now);
+  if (existing !== undefined) applyStreamRule(state.delivery, { stream: existing, rule }, now);
+  // The rule may have unsubscribed after the message was queued.
   if (!mayAcceptEvent(rule, { type: "GitRepoAdded" }))
-    return known?.queue.at(-1)?.event === "GitRepoAdded"
-      ? withdrawStaleMessages(state.delivery, { stream: known, rule }, now)
+    return existing?.queue.at(-1)?.event === "GitRepoAdded"
+      ? withdrawStaleMessages(state.delivery, { stream: existing, rule }, now)
       : [];
-  const isReportable = isCreatedSince(rule, gitRepo) && (now - gitRepo.creationMs <= addedMsMax || known !== undefined);
+  const isReportable = isCreatedSince(rule, gitRepo) && (now - gitRepo.creationMs <= addedMsMax || existing !== undefined);
   if (!isReportable) return [];
   const message = composeEventMessage(
     { event: "GitRepoAdded", target: "", gitRepo, key: null, startedMs: gitRepo.creationMs, failure: "" },
@@ -61,17 +62,18 @@ export function reportGitRepoRemoved(state: CoreState, stream: StreamState, now:
   const named = { namespace: identity.gitRepoNamespace, name: identity.gitRepoName };
   const rule = findRemovalRule(state, stream);
   if (rule === null || endsEditedMessage(state, stream, rule)) return;
-  const own = { uid: stream.gitRepoUid, ...named, repo: stream.repo };
-  const last = restoreGitRepoMemory(state, own);
-  const gitRepo = { ...own, branch: "", revision: "", app: stream.app, ...last?.followed };
+  const stored = { uid: stream.gitRepoUid, ...named, repo: stream.repo };
+  const last = restoreGitRepoMemory(state, stored);
+  const gitRepo = { ...stored, branch: "", revision: "", app: stream.app, ...last?.followed };
   const existing = state.delivery.streams.get(toStreamKey(buildGitRepoIdentity(rule, gitRepo)));
   if (existing !== undefined && hasReportedRemoval(existing, gitRepo.uid)) return;
   const commit = last?.key?.commit ?? listPossiblePositions(predictReceived(stream, rule)).at(-1)?.commit ?? "";
   const key = { gitRepoUid: stream.gitRepoUid, commit, generation: 0, forceSyncGeneration: 0 };
   const bare = composeEventMessage({ event: "GitRepoRemoved", target: "", gitRepo, key, startedMs: 0, failure: "" }, now);
   // The message is about the whole GitRepo, and a stream records only the bundles of its target.
-  const whole = rule.targets.targets.length === 1 && state.delivery.streams.get(toStreamKey({ ...identity, subject: "" }));
-  const message = whole ? addRemovedBundles(bare, whole.journal) : bare;
+  const onlyTargetStream =
+    rule.targets.targets.length === 1 && state.delivery.streams.get(toStreamKey({ ...identity, subject: "" }));
+  const message = onlyTargetStream ? addRemovedBundles(bare, onlyTargetStream.journal) : bare;
   reportEvent(state.delivery, { identity: buildGitRepoIdentity(rule, gitRepo), rule, message, isNormal: false }, now);
 }
 
@@ -84,6 +86,7 @@ function findRemovalRule(state: CoreState, stream: StreamState): Rule | null {
       : findDeletedGitRepoRule(state, { ...stream, identity: { ...identity, target: "" }, rule: null });
   // A history gets the removal in the stream of each target (`reportFailureGone`).
   if (rule === null || isHistoryRule(rule) || !mayAcceptEvent(rule, { type: "GitRepoRemoved" })) return null;
+  // A suspended Notification that was deleted can never be resumed.
   const isPermanentlySuspended = rule.suspended && !state.notifications.byKey.has(getNotificationKey(getRuleAuthor(rule)));
   return isPermanentlySuspended ? null : rule;
 }

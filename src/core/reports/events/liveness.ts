@@ -14,6 +14,7 @@ export interface ClusterLiveness {
   /** The time of its last check-in, by the core's clock. */
   readonly lastCheckinMs: number;
   /**
+   * - joining: it has never checked in.
    * - online: it is checking in.
    * - late: it has missed a check-in, which proves nothing yet.
    * - redeployed: only the time of its agent's redeploy is known. It may have been offline before that, so it is not back.
@@ -69,7 +70,7 @@ function evaluateLiveness(
     if (cluster.isLastSeenEstimated === true) return { cluster, lastCheckinMs, state: "redeployed" };
     return { cluster, lastCheckinMs, state: isLate ? "late" : "online" };
   }
-  // This process may have started because the management cluster is back.
+  // This process may have started because the management cluster is back, so the agents first get time to reconnect.
   const dueMs = Math.max(offlineMs, clusterWatch.syncedMs + Math.max(getCheckinGapMaxMs(cluster), reconnectMs));
   return { cluster, lastCheckinMs, state: timer.hasPassed(dueMs) && watched.hasPassed(dueMs) ? "offline" : "unproven" };
 }
@@ -92,11 +93,12 @@ export function findAllowedOffline(
     const { maxOffline = 0 } = group[0]?.allowance ?? {};
     const missing = group.map((it) => it.status).filter(hasMissedCheckins);
     const offline = missing.filter((it) => it.state === "offline").sort((one, other) => one.lastCheckinMs - other.lastCheckinMs);
-    const count = Math.min(getAllowedOffline(maxOffline, group.length), group.length - 1);
-    const firstBeyond = offline[count];
-    if (count === 0) return [];
+    // At least one cluster of the group is never tolerated.
+    const allowedCount = Math.min(getAllowedOffline(maxOffline, group.length), group.length - 1);
+    const firstOverLimit = offline[allowedCount];
+    if (allowedCount === 0) return [];
     return missing.filter(
-      (it) => firstBeyond === undefined || it.lastCheckinMs < firstBeyond.lastCheckinMs - getOutageWindowMs(it.cluster),
+      (it) => firstOverLimit === undefined || it.lastCheckinMs < firstOverLimit.lastCheckinMs - getOutageWindowMs(it.cluster),
     );
   });
   return new Set(allowed);

@@ -33,7 +33,7 @@ interface ClusterCheck {
 export function orphanClusterStreams(state: CoreState, { open, workspaces }: ClusterCheck, now: number): DeliveryEffect[] {
   const effects: DeliveryEffect[] = [];
   let statuses: ReadonlyMap<string, ClusterLiveness> | undefined;
-  let gone = 0;
+  let deletedCount = 0;
   for (const stream of state.delivery.streams.values()) {
     const { identity, key, head, queue } = stream;
     if (!isClusterStream(identity) || isCleanupStream(identity) || open.has(key)) continue;
@@ -45,9 +45,11 @@ export function orphanClusterStreams(state: CoreState, { open, workspaces }: Clu
     }
     statuses ??= new Map([...workspaces.values()].flat().map((it) => [toObjectKey(it.cluster.namespace, it.cluster.name), it]));
     const status = statuses.get(toObjectKey(identity.gitRepoNamespace, parseClusterSubject(identity).name));
-    if (status === undefined) gone += 1;
+    // Without a status, the cluster was deleted. Only `eventStreamsMax` such streams are kept, plus those with queued messages.
+    if (status === undefined) deletedCount += 1;
     if (status !== undefined) effects.push(...reportWithoutRule(state, { stream, status }, now));
-    else if (gone <= limits.eventStreamsMax || queue.length > 0) effects.push(...orphanDeletedCluster(state, stream, now));
+    else if (deletedCount <= limits.eventStreamsMax || queue.length > 0)
+      effects.push(...orphanDeletedCluster(state, stream, now));
     else if (head.phase !== "sending") closeStream(state.delivery, stream, now);
   }
   return effects;
@@ -71,13 +73,17 @@ function reportWithoutRule(state: CoreState, { stream, status }: { stream: Strea
   if (isActive) setOrphanRule(stream, rule);
   // A muted stream is kept as long as its cluster exists, and does not keep a shared alert open.
   const isMuted = current?.suspended === true || (isActive && isReportedOffline(stream));
+  // An orphan with the reason "vacant" can still send its queue (`isStreamMuted`).
   const sendsResolve = isActive && isResolveMessage(stream.queue.at(-1));
   const idleReason = isMuted ? "muted" : "unreported";
   orphanStream(state.delivery, { stream, reason: sendsResolve ? "vacant" : idleReason }, now);
   return effects;
 }
 
-/** Orphans a deleted cluster's stream. Its queue is still sent if that stays true; after a restart the rule is set only here. */
+/**
+ * Orphans a deleted cluster's stream. Its queue is still sent under `order: every`, which also applies to a removal and to joined
+ * events. After a restart, such a stream gets its rule only here.
+ */
 function orphanDeletedCluster(state: CoreState, stream: StreamState, now: number): DeliveryEffect[] {
   const effects = resolveMissedDeletion(state, stream, now);
   if (!state.delivery.streams.has(stream.key)) return effects;
@@ -100,6 +106,7 @@ function resolveMissedDeletion(state: CoreState, stream: StreamState, now: numbe
   const rules = listReceiverRules(state, identity);
   const previous = hasPaged(stream) && !rules.some((it) => it.suspended) ? findResolveRule(state, stream) : undefined;
   const pager = previous?.suspended === false && isPager(previous.config) ? previous : undefined;
+  // Only a pager's alert and a shared alert need a resolve.
   const rule = pager ?? (sharedAlert && rules.findLast((it) => !it.suspended));
   if (rule === undefined) return [];
   const cluster = { namespace: identity.gitRepoNamespace, name: parseClusterSubject(identity).name };

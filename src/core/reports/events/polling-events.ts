@@ -29,9 +29,9 @@ export function reportPolling(
   const nothing = { wakeAtMs: Infinity, effects: [] };
   if (rule.target !== "" || !wantsPollingEvents(rule)) return nothing;
   const identity = buildStreamIdentity(rule, gitRepo, pollingSubject);
-  const isKnown = state.delivery.streams.has(toStreamKey(identity));
+  const hasStream = state.delivery.streams.has(toStreamKey(identity));
   const isUnreadable = gitRepo.gitPolling?.status === "False";
-  if (!isUnreadable && !isKnown) return nothing;
+  if (!isUnreadable && !hasStream) return nothing;
   const atMs = isUnreadable ? getUnreadableAtMs(rule, { gitRepo, memory }) : now;
   if (atMs > now) return { wakeAtMs: atMs, effects: [] };
   const event = isUnreadable ? "GitRepoUnreadable" : "GitRepoReadable";
@@ -50,6 +50,7 @@ export function reportPolling(
  */
 function getUnreadableAtMs({ timing }: Rule, { gitRepo, memory }: { gitRepo: GitRepoRecord; memory: RolloutMemory }): number {
   const { failingMs } = memory.polls;
+  // `gitPollingMs` is 0 if Fleet shows no timestamp.
   const sinceMs = gitRepo.gitPollingMs === 0 ? failingMs : Math.min(gitRepo.gitPollingMs, failingMs);
   return Math.max(sinceMs + timing.errorGraceMs, failingMs + limits.errorGraceMinMs);
 }

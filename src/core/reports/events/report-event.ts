@@ -66,7 +66,7 @@ interface ReportResult {
 export function reportEvent(state: DeliveryState, update: SubjectUpdate, now: number): ReportResult {
   const { identity, isNormal } = update;
   const joinCriteria = getEventJoinMode(update.rule) && update.joinCriteria;
-  // Siblings rely on each other's messages, so none of them is withdrawn.
+  // Streams whose events are joined rely on each other's messages, so none of those messages is withdrawn.
   const rule = joinCriteria === undefined ? update.rule : withOrderEvery(update.rule);
   const existing = state.streams.get(toStreamKey(identity));
   if (existing !== undefined) applyStreamRule(state, { stream: existing, rule }, now);
@@ -76,7 +76,7 @@ export function reportEvent(state: DeliveryState, update: SubjectUpdate, now: nu
   const endsFailure = isNormal && (existing.sharedAlert !== undefined || predictReceived(existing, rule).hasOpenFailure);
   const message: Message = { ...bare, ...(endsFailure && { endsFailure }) };
   if (existing.gitRepoUid !== message.gitRepo.uid) resetForNewGitRepo(existing, message);
-  // A problem is reported once, however many commits arrive meanwhile.
+  // A joined problem is reported once, however many commits arrive meanwhile, so only its event is compared.
   const isAlreadyReported =
     joinCriteria === undefined ? isReported(existing, { rule, message }) : getLastReported(existing)?.event === message.event;
   return isAlreadyReported
@@ -110,13 +110,14 @@ function queueEvent(state: DeliveryState, update: SubjectUpdate & CertainUpdate,
   };
 }
 
+/** A problem joins the alert that it shares with other streams, and a recovery leaves it. undefined if nothing is shared. */
 function updateSharedEvent(
   state: DeliveryState,
-  part: HeadMessage,
+  update: HeadMessage,
   { isNormal, joinCriteria }: Pick<SubjectUpdate, "isNormal" | "joinCriteria">,
 ) {
-  if (!isNormal) return joinCriteria && joinSharedAlert(state, part, joinCriteria);
-  return (joinCriteria ?? part.stream.sharedAlert) && leaveSharedAlert(part);
+  if (!isNormal) return joinCriteria && joinSharedAlert(state, update, joinCriteria);
+  return (joinCriteria ?? update.stream.sharedAlert) && leaveSharedAlert(update);
 }
 
 /**
