@@ -29,6 +29,7 @@ export function buildCurrentGateStatus(gate: Gate, check: GateCheck): CommitStat
   const duration = formatDuration(getHealthyForMs(rule));
   const clusters = `${rollout.clusters.total}/${rollout.clusters.total} clusters`;
   if (passed[rollout.key.commit] === "running") return toCommitState("success", { prefix: formatGatePassed(duration, clusters) });
+  // A failed rollout fails the gate unless its commit still counts as deployed, as when only a further Job has failed.
   if (rollout.phase === "failed" && gate.deployedCommit === "") return toCommitState("failure", buildFailureSentence(rollout));
   if (observation.missedCheckinNames.length > 0)
     return toCommitState("pending", {
@@ -40,7 +41,8 @@ export function buildCurrentGateStatus(gate: Gate, check: GateCheck): CommitStat
       prefix: unmonitoredTexts[observation.unmonitored.cause],
       names: observation.unmonitored.names,
     });
-  if (announcedMs === 0)
+  const hasAnnouncedTime = announcedMs !== 0;
+  if (!hasAnnouncedTime)
     return toCommitState("pending", {
       prefix: describeTimerInterruption(gate, check) ?? `Waiting for the commit to be healthy on every cluster for ${duration}`,
     });

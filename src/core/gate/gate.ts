@@ -68,7 +68,9 @@ export function updateGate(before: Gate | undefined, check: GateCheck, now: numb
   const next = { ...gate, deployedCommit: isDeployed ? commit : "", passed: otherPassed, announcedMs: 0 };
   if (!isDeployed || time.isStopped) return next;
   const requiredMs = getRequiredMs(gate, rule);
-  const passes = time.provenMs >= requiredMs && observation.missingSinceMs === Infinity && !isInUnreadyPeriod(gate);
+  const mayMissDeployment = observation.missingSinceMs !== Infinity;
+  const passes = time.provenMs >= requiredMs && !mayMissDeployment && !isInUnreadyPeriod(gate);
+  // A commit that has passed keeps its success during a tolerated unready period, or while a BundleDeployment is briefly missing.
   const staysPassed = gate.passed[commit] === "running" && time.provenMs >= getHealthyForMs(rule);
   if (passes || staysPassed) return { ...next, setback: undefined, passed: { ...otherPassed, [commit]: "running" } };
   // No time is announced while an agent does not monitor its resources, or while the status explains an interruption.
@@ -115,12 +117,15 @@ function advanceTimer(gate: Gate, check: GateCheck, now: number): Gate {
   const { rule, observation } = check;
   const restart = findTimerRestartReason(gate.time, observation, rule);
   if (restart === "replaced") return restartTimer(gate, { ...check, restart }, now);
+  // The grace needs counted time to protect. It does not apply soon after a restart, or if the period's start was not watched.
   const hasGrace =
     getUnreadyGraceMs(rule) > 0 && gate.time.countedMs > 0 && !isRecovering(gate, rule) && !isCatchingUp(gate.time, now);
-  if (isInUnreadyPeriod(gate) || (hasGrace && observation.unreadySinceMs !== Infinity)) {
+  const isUnready = observation.unreadySinceMs !== Infinity;
+  if (isInUnreadyPeriod(gate) || (hasGrace && isUnready)) {
     const tolerated = trackUnreadyPeriod(gate, check, now);
     return tolerated === null ? restartTimer(gate, { ...check, restart: "ill" }, now) : { ...gate, ...tolerated };
   }
+  // `dips` is undefined if there is no series, and null if the watches were interrupted during the series.
   const dips = gate.dips && confirmUnreadySeries(gate.dips, observation);
   if (restart !== null || dips === null) return restartTimer(gate, { ...check, restart: restart ?? "ill" }, now);
   return { ...gate, dips, time: addHealthyTime(gate.time, observation, now) };
@@ -133,6 +138,7 @@ function restartTimer(
 ): Gate {
   const { commit } = rollout.key;
   const isSameIncident = gate.setback?.commit === commit && isRecovering(gate, rule);
+  // The status reports a restart only if the deployed commit became unhealthy, and only once for a crash loop.
   const isNewRestart = restart === "ill" && commit !== "" && gate.deployedCommit === commit && !isSameIncident;
   const previousRestart = restart === "replaced" ? undefined : gate.setback;
   const { time, ...start } = newTimerState(observation, now);
@@ -188,9 +194,9 @@ const checkinPollMaxMs = 15_000;
 export function getCheckinPollMs(gate: Gate, rule: Rule): number {
   const { time } = gate;
   const requiredMs = getRequiredMs(gate, rule);
-  const isWaiting = time.provenMs < requiredMs && time.countedMs >= requiredMs;
+  const waitsOnlyForCheckins = time.provenMs < requiredMs && time.countedMs >= requiredMs;
   if (time.isStopped) return checkinPollMaxMs;
-  return isWaiting ? Math.min(getGateCheckIntervalMs(getHealthyForMs(rule)), checkinPollMaxMs) : Infinity;
+  return waitsOnlyForCheckins ? Math.min(getGateCheckIntervalMs(getHealthyForMs(rule)), checkinPollMaxMs) : Infinity;
 }
 
 /** A key of the gate's state. The key changes only if the state has changed enough to justify a write of the Delivery. */

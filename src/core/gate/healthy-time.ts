@@ -67,6 +67,7 @@ export function addHealthyTime(before: HealthyTime, observation: GateObservation
   const { watched, reports, healthySinceMs, checkedInMs } = observation;
   const time = applyMonitoringState(before, observation, now);
   const isStopped = observation.missedCheckinNames.length > 0;
+  // After a missed check-in, the time that no check-in has proven is dropped, because the agent may have been down during it.
   if (isStopped || time.isStopped) return { ...time, reports, isStopped, countedMs: time.provenMs, countedUntilMs: now };
   // The check that finds a schedule's window closed still counts the time until then, or a short window would count for nothing.
   const untilMs = before.isBlind && time.isBlind ? time.countedUntilMs : watched.untilMs;

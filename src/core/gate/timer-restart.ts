@@ -14,6 +14,7 @@ export const timerRestartSchema = z.object({
 });
 export type TimerRestart = Readonly<z.infer<typeof timerRestartSchema>>;
 
+/** Counts one more restart. The caller (`restartTimer`) skips this for a further crash of the same crash loop. */
 export function recordTimerRestart(before: TimerRestart | undefined, commit: string, observation: GateObservation): TimerRestart {
   const count = before?.commit === commit ? before.count + 1 : 1;
   return {

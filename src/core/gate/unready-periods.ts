@@ -83,12 +83,14 @@ export function trackUnreadyPeriod(
   if (now >= getUnreadyGraceEndMs({ time, dips }, rule) || hasWorseProblem) return null;
   const fromMs = dips.unconfirmed?.fromMs ?? before.time.countedUntilMs;
   const hasReported = observation.reports !== before.time.reports;
+  // An agent has reported during a gap between two checks, so a worse problem may have come and gone.
   if (hasReported && now - before.time.countedUntilMs > checkGapMaxMs) return null;
   const confirmedSeries = confirmUnreadySeries(
     hasReported ? { ...dips, unconfirmed: { fromMs, untilMs: now } } : dips,
     observation,
   );
   if (confirmedSeries === null) return null;
+  // With `healthySinceMs: Infinity`, the check is recorded but no healthy time is added.
   const stopped = addHealthyTime(time, { ...observation, healthySinceMs: Infinity }, now);
   if (isUnready) return { time: stopped, dips: confirmedSeries };
   return {
@@ -104,6 +106,7 @@ function beginUnreadyPeriod(
   now: number,
 ): { time: HealthyTime; dips: UnreadySeries } {
   const sinceMs = Math.min(now, Math.max(observation.unreadySinceMs, before.time.countedUntilMs));
+  // The bundles were healthy until `sinceMs`, so the time is added as if the check had happened then.
   const time = addHealthyTime(
     before.time,
     { ...observation, healthySinceMs: 0, watched: { ...observation.watched, untilMs: sinceMs } },

@@ -65,8 +65,9 @@ export function combineRollouts(
  */
 function findFailedMember(members: readonly Rollout[], { total, ready, failed }: GitRepoCounts): Rollout | null {
   const failing = members.filter((it) => it.phase === "failed");
-  const own = failing.find((it) => it.failure?.standingSinceMs === undefined);
-  if (own !== undefined) return own;
+  // Only a pre-existing failure has `standingSinceMs`.
+  const failedByCommit = failing.find((it) => it.failure?.standingSinceMs === undefined);
+  if (failedByCommit !== undefined) return failedByCommit;
   if (ready + failed !== total) return null;
   // The newest failure is the one that may not have been reported yet.
   const [newest] = failing.toSorted((a, b) => (b.failure?.standingSinceMs ?? 0) - (a.failure?.standingSinceMs ?? 0));

@@ -14,9 +14,13 @@ export function attributePreexistingFailure(
   { hadFailed }: { readonly hadFailed: boolean },
 ): readonly PastRollout[] {
   const [newest, ...older] = rollouts;
-  if (rollout.failure === null || newest?.failure === undefined || newest.deployedMs !== undefined || hadFailed) return rollouts;
+  if (rollout.failure === null || newest?.failure === undefined) return rollouts;
+  // A rollout that has already run, or has failed by itself, is not blocked.
+  if (newest.deployedMs !== undefined || hadFailed) return rollouts;
+  // Only a pre-existing failure has `standingSinceMs`.
   const { standingSinceMs: sinceMs = Infinity, causeCommit } = rollout.failure;
-  if (sinceMs >= newest.startedMs || causeCommit === newest.commit) return [{ ...newest, isHeldUp: undefined }, ...older];
+  const isFailureOfNewest = sinceMs >= newest.startedMs || causeCommit === newest.commit;
+  if (isFailureOfNewest) return [{ ...newest, isHeldUp: undefined }, ...older];
   const { failure } = newest;
   const culprit = older.find((it) => it.commit === causeCommit && it.outcome !== "rolledBack");
   const markFailed = (it: PastRollout): PastRollout => {

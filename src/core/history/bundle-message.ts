@@ -24,14 +24,18 @@ interface BundleContext {
 /** The message as it would be if the GitRepo had only this bundle. */
 export function toBundleMessage(report: BundleReport, context: BundleContext): Message {
   const { own, change } = context;
+  // A message that only repeats the GitRepo's outcome can still bring a new outcome for this bundle.
   const { isRestated: _isRestated, ...message } = context.message;
   const { names, versions, error } = report;
   const { phase, failure, clusters, waitingFor } = report.rollout;
   const { mergedMs, bundles } = getHistoryDetails(message);
   const landings = reportsOnlyChildChange(report, own) ? [] : selectLandings(names.name, context);
   const added = landings.filter((it) => getRemovalReason(it, message) === undefined && it.copiedAs === undefined);
+  // A rollback, or a commit that has had its outcome, need not bring a landing. For any other commit, an empty list is
+  // incomplete.
   const isRollback = message.event === "GitRepoRolledBack" || message.rolledBackFrom !== "";
   const shouldHaveLandings = !isRollback && !(own && isRepeatedCommit(message, own));
+  const areLandingsMissing = shouldHaveLandings && landings.length === 0;
   const changes = message.rollout.phase === "ready" ? selectChanges(names.name, message.rollout) : undefined;
   return {
     ...message,
@@ -56,27 +60,34 @@ export function toBundleMessage(report: BundleReport, context: BundleContext): M
       bundles,
       pushes: landings.filter((it) => it.number === 0),
       lastChange: added.findLast((it) => it.isShared !== true) ?? added.at(-1),
-      mayLackPullRequests: message.pullRequestsPending ?? ((landings.length === 0 && shouldHaveLandings) || undefined),
+      mayLackPullRequests: message.pullRequestsPending ?? (areLandingsMissing || undefined),
     },
   };
 }
 
-/** True if the bundle of a parent folder is healthy, and only the files of its child folder have changed. */
+/** True if the bundle of a parent folder is healthy, keeps its versions, and was changed only together with a child folder. */
 export function reportsOnlyChildChange({ followsChild, versions }: BundleReport, own: BundleHistory | undefined): boolean {
   if (followsChild !== true || own?.current.state !== "deployed") return false;
   const listNumbers = (all: readonly Version[] = []) => all.map((it) => it.version).sort();
+  // `versions` is undefined until Fleet's objects show them.
   return versions === undefined || isSameValue(listNumbers(versions), listNumbers(own.current.versions));
 }
 
-function selectEvent(
-  { rollout: { phase, failure }, isUnready }: BundleReport,
-  { message: { event, rollout }, own, change }: BundleContext,
-): EventType {
+/** The event for this bundle. It follows the bundle's own phase, which can differ from that of the GitRepo. */
+function selectEvent(report: BundleReport, { message, own, change }: BundleContext): EventType {
+  const { phase, failure } = report.rollout;
+  const { event } = message;
   if (phase === "ready") return event === "GitRepoRolledBack" ? event : "GitRepoReady";
-  if (phase === "deploying")
-    return isUnready || (event === "GitRepoWaiting" && rollout.causeId === undefined) ? "GitRepoWaiting" : "GitRepoDeploying";
+  if (phase === "deploying") {
+    // A wait with a `causeId` is about failing Pods. It applies only to the bundles of those Pods, which have `isUnready`.
+    const isWholeGitRepoWaiting = event === "GitRepoWaiting" && message.rollout.causeId === undefined;
+    return report.isUnready || isWholeGitRepoWaiting ? "GitRepoWaiting" : "GitRepoDeploying";
+  }
+  // An existing history shows by itself whether the failing content has run. A new history needs "GitRepoDegraded" to record
+  // that.
+  const beginsWithOldContent = own === undefined && change !== "some";
   const hasRun = event === "GitRepoDegraded" || failure?.isOnlyModified === true;
-  return own === undefined && change !== "some" && hasRun ? "GitRepoDegraded" : "GitRepoFailed";
+  return beginsWithOldContent && hasRun ? "GitRepoDegraded" : "GitRepoFailed";
 }
 
 /**
@@ -86,16 +97,19 @@ function selectEvent(
 function selectLandings(name: string, { message, own, change }: BundleContext): BundlesReport["landings"] {
   const { bundles } = getHistoryDetails(message);
   const rollouts = own?.rollouts ?? [];
-  const ranMs = rollouts.find((it) => it.deployedMs !== undefined)?.deployedMs ?? 0;
-  const isChanging =
-    change === "some" || rollouts.slice(0, 1).some((it) => it.deployedMs === undefined || it.pullRequestsPending);
+  const lastSuccessMs = rollouts.find((it) => it.deployedMs !== undefined)?.deployedMs ?? 0;
+  const hasSucceeded = lastSuccessMs > 0;
+  const isNewestIncomplete = rollouts.slice(0, 1).some((it) => it.deployedMs === undefined || it.pullRequestsPending);
   return (bundles?.landings ?? []).filter((it) => {
-    if (!isEntryOpen(it.state) && it.state.ms <= ranMs) return false;
+    if (!isEntryOpen(it.state) && it.state.ms <= lastSuccessMs) return false;
     if (it.bundles !== undefined) return it.bundles.includes(name);
+    // The landing's bundles are not known. Its removal affects this bundle if one of the bundle's rollouts has added it.
     if (getRemovalReason(it, message) !== undefined)
       return rollouts.some((rollout) => includesLanding(getRolloutLandings(rollout).added, it));
-    // When a history begins, every bundle is new to it, but the newest landing has not changed them all.
-    return isChanging && (change === "some" || ranMs > 0);
+    if (change === "some") return true;
+    // An incomplete rollout takes the landing too, but not before the bundle's first success: a new history begins a rollout for
+    // every bundle, although the newest landing has not changed them all.
+    return isNewestIncomplete && hasSucceeded;
   });
 }
 

@@ -19,6 +19,7 @@ export function hasNewFailure({ failure }: Pick<MessageRollout, "failure">): boo
 
 /**
  * Marks a message as "no change" if the clusters read the same files as before, and as undecided while the revision is unknown.
+ * The message stays as it is if no content is stored to compare with, or if its commit has a rollout or has caused a failure.
  */
 export function clearNoOpChange(message: Message, before: RolloutHistory | null, { stamp }: DesiredContent = {}): Message {
   const { rollout } = message;
@@ -38,6 +39,7 @@ export function markContentChange(message: Message, before: RolloutHistory, { st
   const { rollout } = message;
   if (stamp === undefined || rollout.phase === "deploying" || !isRepeatedCommit(message, before)) return message;
   if (compareBundleRevisions(before.stamp ?? stamp, stamp) !== "files") return message;
+  // The outcome of the new files has not been recorded yet, so the message no longer counts as a repetition.
   const { isRestated: _isRestated, ...update } = message;
   return {
     ...update,

@@ -42,6 +42,7 @@ export function describeFailureCause(
 export function updateBundleHealth(own: BundleHistory, report: BundleReport, message: Message): BundleHistory {
   const { failed, runsWellMeanwhile, revision, clusters } = report;
   // A Job can write some Bundles before it fails. The health of such a newer revision does not apply to the stored revision.
+  // `stamp` holds the stored revision.
   if (own.deletedMs !== undefined || own.stamp === undefined || parseBundleRevision(own.stamp).revision !== revision) return own;
   if (failed !== undefined) return { ...own, ...applyFailure(own, failed, message), clusters, unreadyCause: undefined };
   const hasFailed = own.current.state === "failed" || own.current.state === "degraded";

@@ -22,6 +22,7 @@ export function recordLandingEdits(rollouts: readonly PastRollout[], { forHistor
 
 /** The first edit of a landing's lines since they were last intact; undefined if none is known. */
 export function findLandingEdit(id: string, rollouts: readonly PastRollout[]): LandingEdit | undefined {
-  const last = rollouts.flatMap((it) => it.edits ?? []).find((it) => it.id === id);
-  return last?.by === "" ? undefined : last;
+  const newest = rollouts.flatMap((it) => it.edits ?? []).find((it) => it.id === id);
+  const isRestored = newest?.by === "";
+  return isRestored ? undefined : newest;
 }

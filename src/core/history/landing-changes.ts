@@ -44,6 +44,7 @@ const addressMax = 400;
 export function computeLandingChanges(message: Message, older: readonly PastRollout[]): LandingChanges {
   const isSuccess = message.rollout.phase === "ready";
   const { isCommitIdle } = message.forHistory ?? {};
+  // With `isCommitIdle`, the landing that ends with the rollout's commit did not touch the target.
   const related = listMessageLandings(message).filter(
     (it) => isCommitIdle !== true || it.mergeCommit !== message.rollout.key.commit,
   );

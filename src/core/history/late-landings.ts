@@ -53,9 +53,11 @@ function findLandingRollout(
   { rollouts, running }: RolloutHistory,
   message: Message,
 ): PastRollout | undefined {
-  const own = rollouts.find((it) => it.commit === state?.commit);
-  if (own !== undefined || state === undefined || isEntryOpen(state)) return own;
+  const atStateCommit = rollouts.find((it) => it.commit === state?.commit);
+  if (atStateCommit !== undefined || state === undefined || isEntryOpen(state)) return atStateCommit;
+  // The landing got its state with the message's own commit, whose success the history has not recorded yet.
   if (state.commit === message.rollout.key.commit && running?.commit !== state.commit) return undefined;
+  // Among the deployed rollouts that still wait for their lists, prefer that of the landing's own commit, and else the newest.
   const deployed = rollouts.filter((it) => it.pullRequestsPending === true && it.deployedMs !== undefined);
   return deployed.find((it) => it.commit === mergeCommit && getRemovalReason({ state }, message) === undefined) ?? deployed[0];
 }
@@ -79,8 +81,8 @@ function completeLandings(rollout: PastRollout, { message, rolloutByLanding, old
   });
   const last = added.findLast((it) => it.mergeCommit === rollout.commit) ?? added.at(-1);
   // A stream keeps only its last commits. The landings of older commits all get their state with a later commit.
-  const isFollowed = rollout.deployedMs === undefined || [...rolloutByLanding.values()].includes(rollout);
-  const isListed = listedAfter === undefined || older.some((it) => it.commit === listedAfter);
+  const mayHaveLostLandings = rollout.deployedMs !== undefined && ![...rolloutByLanding.values()].includes(rollout);
+  const isAfterLedgerStart = listedAfter === undefined || older.some((it) => it.commit === listedAfter);
   return {
     ...rollout,
     ...(rollout.commit === message.rollout.key.commit && title !== "" && { title, author }),
@@ -88,7 +90,7 @@ function completeLandings(rollout: PastRollout, { message, rolloutByLanding, old
     ...toLandingLists(
       mergeLandingChanges(getRolloutLandings(rollout), { added: added.map((it) => toAddedLanding(it, message)), removed }),
     ),
-    mayLackPullRequests: isFollowed && isListed ? mayLackPullRequests : true,
+    mayLackPullRequests: !mayHaveLostLandings && isAfterLedgerStart ? mayLackPullRequests : true,
     pullRequestsPending: undefined,
   };
 }

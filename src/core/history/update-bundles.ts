@@ -36,6 +36,7 @@ export function updateBundleHistories(
   if (report?.count === undefined)
     return { bundle, bundleCount, bundles: bundles && updateExistingBundles(bundles, parent, input) };
   const { count, bundles: reports, isSettled, isDivided } = report;
+  // A GitRepo that once had several bundles (`isDivided`) keeps their histories, even if only one bundle is left.
   if (count < 2 && (isDivided !== true || bundles === undefined))
     return { bundle: reports[0]?.names, bundleCount: undefined, bundles: undefined };
   if (count > bundlesMax) return { bundle: undefined, bundleCount: count, bundles: undefined };
@@ -101,9 +102,10 @@ function applyBundleReport(
       ? detectFirstChange(report, input.message)
       : detectBundleChange(report, own, input.message);
   const message = toBundleMessage(report, { message: input.message, own, change });
-  const isOpen = own === undefined ? rollout.clusters.total > 0 : ["deploying", "waiting"].includes(own.current.state);
+  // A bundle without a history gets its first rollout as soon as it has a cluster.
+  const awaitsOutcome = own === undefined ? rollout.clusters.total > 0 : ["deploying", "waiting"].includes(own.current.state);
   // Every commit makes every bundle wait for Fleet. For a bundle that the commit does not change, that wait is not a rollout.
-  const isUnaffected = rollout.phase === "deploying" && change !== "some" && !isOpen;
+  const isUnaffected = rollout.phase === "deploying" && change !== "some" && !awaitsOutcome;
   const unreadyCause = isUnready ? describeWaitCause(message.rollout, message.apps).cause : undefined;
   if (isUnaffected) return own === undefined ? [] : [{ ...own, bundle: names, unreadyCause, isSkipped: undefined }];
   const completed = own === undefined && change !== "some" ? addEarlierChange(message, names.name, parent.before) : message;
@@ -151,8 +153,10 @@ function toBundleHistory(history: RolloutHistory, bundle: BundleNames): BundleHi
 function detectBundleChange(report: BundleReport, own: BundleHistory | undefined, message: Message): HistoryData["change"] {
   const { stamp, rollout } = report;
   if (stamp === undefined) return undefined;
+  // The bundle is new, or has returned after its deletion.
   if (own?.stamp === undefined || own.deletedMs !== undefined) return "some";
   if (isRepeatedCommit(message, own) || reportsOnlyChildChange(report, own)) return "none";
+  // A new revision with the same content still counts as a change if the commit is blamed for a failure.
   const isRevised = parseBundleRevision(stamp).revision !== parseBundleRevision(own.stamp).revision;
   return compareBundleRevisions(own.stamp, stamp) !== "none" || (isRevised && hasNewFailure(rollout)) ? "some" : "none";
 }
@@ -169,11 +173,12 @@ function detectFirstChange({ names }: BundleReport, { forHistory, isRestated, re
  */
 function addEarlierChange(message: Message, name: string, parent: RolloutHistory | null): Message {
   for (const rollout of parent?.rollouts ?? []) {
+    // A rollout without `changes` may have changed any bundle, so its count is Infinity.
     const { added = [], changed = [], addedCount = Infinity, changedCount = 0 } = rollout.changes ?? {};
     const [lastChange, ...others] = getRolloutLandings(rollout).added;
     const isNamed = [...added, ...changed].some((it) => it.name === name);
-    const isCertain = isNamed && others.length === 0 && rollout.mayLackPullRequests !== true && rollout.deployedMs !== undefined;
-    if (isCertain)
+    const hasNoOtherLanding = others.length === 0 && rollout.mayLackPullRequests !== true;
+    if (isNamed && hasNoOtherLanding && rollout.deployedMs !== undefined)
       return {
         ...message,
         forHistory: { ...getHistoryDetails(message), lastChange: lastChange && { ...lastChange, headSha: "" } },

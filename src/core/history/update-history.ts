@@ -34,6 +34,7 @@ export function updateHistory(stored: StoredHistory | null, input: HistoryInput)
   };
   const history = addSingleBundleFailure({ ...updated, ...parts }, message);
   const mayBeSame = completed === before && history.current.commit === before?.current.commit;
+  // A history with `unkeptMs` is written even if it is the same, because readers show it as "unknown" until that field is gone.
   if (stored !== null && stored.unkeptMs === undefined && mayBeSame && isSameHistory(history, stored.history)) return null;
   return { history: trimHistory(history), last: { writer, sequence, createdMs } };
 }

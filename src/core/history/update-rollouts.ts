@@ -31,9 +31,10 @@ export function updateRollouts(before: PriorState, message: Message): readonly P
   const subject = isNewRollout ? createRollout(message, prior.rollouts) : newest;
   const rest = isNewRollout ? endNewestRollout(prior.rollouts, message) : older;
   const { phase, key } = message.rollout;
+  const wasAlreadyDeployed = !isNewRollout && subject.deployedMs !== undefined;
   // A newer commit that has no outcome may yet turn out to be a rollout of its own.
-  const takesDetails =
-    (isNewRollout || subject.deployedMs === undefined) && (subject.commit === key.commit || phase !== "deploying");
+  const isUndecidedCommit = subject.commit !== key.commit && phase === "deploying";
+  const takesDetails = !wasAlreadyDeployed && !isUndecidedCommit;
   const detailed = takesDetails ? applyDetails(subject, { message, landings, prior }) : subject;
   const ended = applyOutcome(detailed, message);
   const attributed = attributePreexistingFailure([ended, ...markRolledBack(rest, detailed)], message, {
@@ -56,6 +57,7 @@ export function getMessageVersions(message: Message, previous: CommitDescription
   return versions?.length === 0 ? undefined : versions;
 }
 
+/** True if the message begins a new rollout, and false if it is about the `newest` one. */
 function beginsRollout(message: Message, { newest, landings }: { newest: PastRollout; landings: LandingChanges }): boolean {
   const { event, relation, rollout } = message;
   if (newest.removedMs !== undefined || getHistoryDetails(message).isOtherContent === true) return true;
@@ -63,9 +65,11 @@ function beginsRollout(message: Message, { newest, landings }: { newest: PastRol
   const { change } = getHistoryDetails(message);
   // A stream that starts again has not seen what happened since the newest rollout.
   if (change === "some" || relation === "first") return true;
+  // `change` is undefined until Fleet's objects show it. If the outcome comes first, the verdict's `changed` decides.
   if (change === undefined && rollout.changed && rollout.phase !== "deploying") return true;
   // Only a descendant commit can finish a rollout. Otherwise a change that was removed before it ran would count as deployed.
   if (newest.deployedMs === undefined) return getRolledBackFrom(message) !== "" || (relation !== "ahead" && relation !== "same");
+  // The lists of a deployed rollout are final, so a success that adds or removes landings needs a rollout of its own.
   return rollout.phase === "ready" && landings.added.length + landings.removed.length > 0;
 }
 
@@ -80,8 +84,8 @@ function createRollout(message: Message, older: readonly PastRollout[]): PastRol
   // Messages have `rolledBackFrom` for as long as Fleet stays behind that commit. A move forwards in that time is not a rollback.
   const isRollback = event === "GitRepoRolledBack" || (relation !== "ahead" && message.rolledBackFrom !== "");
   const rolledBackFrom = isRollback ? getRolledBackFrom(message) : "";
-  const isUnseen = relation === "first" || (older.length === 0 && getHistoryDetails(message).change !== "some");
-  const wasFound = event === "GitRepoDegraded" || (rollout.phase === "ready" && isUnseen);
+  const mayPredateHistory = relation === "first" || (older.length === 0 && getHistoryDetails(message).change !== "some");
+  const wasFound = event === "GitRepoDegraded" || (rollout.phase === "ready" && mayPredateHistory);
   // By Fleet's times, an attempt can start before the previous rollout started or was removed. The history keeps them in order.
   const earliestMs = older[0]?.removedMs ?? older[0]?.startedMs ?? 0;
   return {
@@ -113,14 +117,14 @@ function applyDetails(
   { message, landings, prior }: { message: Message; landings: LandingChanges; prior: PriorState },
 ): PastRollout {
   const { title, author, mayLackPullRequests, lastChange, isCommitIdle } = getHistoryDetails(message);
-  const isOwn = rollout.commit === message.rollout.key.commit;
+  const isSameCommit = rollout.commit === message.rollout.key.commit;
   const isSuccess = message.rollout.phase === "ready";
   const isComplete = isSuccess && mayLackPullRequests !== true && !skipsRunning(message, prior);
   const { changes = rollout.changes } = message.rollout;
   return {
     ...rollout,
-    ...(isOwn && title !== "" && { title, author }),
-    ...(isOwn && { isCommitIdle }),
+    ...(isSameCommit && title !== "" && { title, author }),
+    ...(isSameCommit && { isCommitIdle }),
     versions: getMessageVersions(message, rollout),
     ...(lastChange && { lastChange: toLastChange(lastChange) }),
     ...toLandingLists(isComplete ? landings : mergeLandingChanges(getRolloutLandings(rollout), landings)),
@@ -136,8 +140,8 @@ function applyDetails(
  */
 function skipsRunning(message: Message, { rollouts, running }: PriorState): boolean {
   const ran = rollouts.find((it) => it.deployedMs !== undefined);
-  const isKnown = [message.lastDeployedCommit, message.commit].includes(running?.commit);
-  return ran !== undefined && running !== undefined && !isKnown && !listsEveryLanding(message, ran);
+  const startsAtRunning = [message.lastDeployedCommit, message.commit].includes(running?.commit);
+  return ran !== undefined && running !== undefined && !startsAtRunning && !listsEveryLanding(message, ran);
 }
 
 function applyOutcome(rollout: PastRollout, message: Message): PastRollout {
@@ -187,9 +191,11 @@ function markRolledBack(older: readonly PastRollout[], rollback: PastRollout): r
 function applyLateSuccess(before: PriorState, { lastDeployedCommit, createdMs, rollout }: Message): PriorState {
   if (lastDeployedCommit === rollout.key.commit) return before;
   const { rollouts, running } = before;
-  const index = rollouts.findIndex((it) => it.commit === lastDeployedCommit || (it.deployedMs ?? it.removedMs) !== undefined);
+  // The search ends at the newest rollout that was deployed or removed, because an older commit cannot be running.
+  const isDeployedOrRemoved = (it: PastRollout) => (it.deployedMs ?? it.removedMs) !== undefined;
+  const index = rollouts.findIndex((it) => it.commit === lastDeployedCommit || isDeployedOrRemoved(it));
   const ran = rollouts[index];
-  if (ran === undefined || (ran.deployedMs ?? ran.removedMs) !== undefined || ran.commit === running?.commit) return before;
+  if (ran === undefined || isDeployedOrRemoved(ran) || ran.commit === running?.commit) return before;
   const success = ran.failure ? "recovered" : "deployed";
   const outcome = ran.outcome === "rolledBack" ? ran.outcome : success;
   const deployed = { ...ran, outcome, endedMs: ran.endedMs ?? createdMs, deployedMs: createdMs } as const;

@@ -52,7 +52,7 @@ function applyChange(before: RolloutHistory | null, { message, rule }: HistoryIn
     isPinned: gitRepo.revision !== "" || undefined,
     clusters,
   } as const;
-  // An old event may not match the rollout's phase. Only the gate, the versions and the placement are updated.
+  // A repeated event may no longer match the rollout's phase, so it updates only the gate, the versions and the placement.
   if (restatesOutcome(message) && !continuesFailure(message, before?.current))
     return before?.current.commit === rollout.key.commit ? { ...updateVersions(before, message), ...placement, gate } : null;
   const rollouts = updateRollouts(before ?? { rollouts: [] }, message);
@@ -149,10 +149,13 @@ function getCommitFacts(
   return { commit, title, versions, lastChange: rollouts[0]?.lastChange, clusters: { total, ready, failed, offline } };
 }
 
-/** True if the history is past this progress message. After a crash, a stream may begin a rollout again that has its outcome. */
+/**
+ * True if the history already has a later state of this commit than the progress message. After a crash, a stream may report the
+ * start of a rollout that already has its outcome. A wait for failing Pods (`causeId`) may still replace an earlier wait.
+ */
 function isStaleProgress({ event, rollout }: Message, { commit, state }: CurrentCommit): boolean {
-  const hasNewCause = event === "GitRepoWaiting" && state === "waiting" && rollout.causeId !== undefined;
-  return commit === rollout.key.commit && state !== "removed" && state !== "deploying" && !hasNewCause;
+  const updatesWaitCause = event === "GitRepoWaiting" && state === "waiting" && rollout.causeId !== undefined;
+  return commit === rollout.key.commit && state !== "removed" && state !== "deploying" && !updatesWaitCause;
 }
 
 function buildRunningCommit(

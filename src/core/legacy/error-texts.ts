@@ -13,6 +13,7 @@ const onlyNames = new RegExp(`^${names}$`);
 
 /**
  * What Signalman puts before an error: names of clusters and of a bundle, the location of an overdue wait, and its start time.
+ * An example is `berlin, oslo: shop-web: not ready since 12:03 UTC: `.
  */
 const ownPrefix = new RegExp(
   String.raw`^(?:${[
@@ -46,13 +47,15 @@ const nonClusterFailure = /^Fleet (?:could not apply this|uninstalled |cannot up
 export function sanitizeLegacyClusterError(text: string): string {
   const prefix = ownPrefix.exec(text)?.[0] ?? "";
   const error = text.slice(prefix.length);
-  return prefix + sanitizeError(error, !ownReason.test(error) && !overdueSentences.has(error));
+  const mayQuoteSecret = !ownReason.test(error) && !overdueSentences.has(error);
+  return prefix + sanitizeError(error, mayQuoteSecret);
 }
 
 /** Filters a stored sentence of the form `prefix: names: reason`, as `formatSentence` writes it. */
 export function sanitizeLegacySentence(sentence: string): string {
-  const end = sentence.indexOf(": ") + 2;
-  if (end < 2 || onlyNames.test(sentence.slice(end)) || nonClusterFailure.test(sentence)) return sanitizeError(sentence, false);
+  const end = sentence.indexOf(": ") + ": ".length;
+  const hasReason = sentence.includes(": ") && !onlyNames.test(sentence.slice(end));
+  if (!hasReason || nonClusterFailure.test(sentence)) return sanitizeError(sentence, false);
   return sentence.slice(0, end) + sanitizeLegacyClusterError(sentence.slice(end));
 }
 

@@ -29,7 +29,7 @@ function sanitizeShownText(shownText: string): string {
   return sanitizeLegacySentence(description) === description ? shownText : "withheld";
 }
 
-/** True for the text of an earlier version's stream that quotes an error. */
+/** True if a stored stream quotes an error, and does not have `errorsRead`, which marks a stream whose errors are filtered. */
 export function hasUnsanitizedError(text: string): boolean {
   return (
     !text.includes('"errorsRead":true') &&

@@ -27,6 +27,7 @@ export interface Arrival {
   readonly gitRepo: GitRepoReference;
   /** The time of the first `takeOver` effect for this GitRepo; Infinity before. */
   sinceMs: number;
+  /** When the other shards' streams are read next; 0 means at once. */
   readAtMs: number;
   /** The outcome of the last `takeOver` effect; "" before. */
   outcome: string;

@@ -144,8 +144,11 @@ function adoptStreams(
   const newer = streams.filter((it) => {
     const own = delivery.streams.get(it.key);
     if (own !== undefined) return isNewerStreamCopy(it, own);
-    // Bundle streams get closed. If this shard has reported on the GitRepo since, an absent stream is finished, not missing.
-    return it.identity.subject === "" || !hasReportedHere || now - it.orphanedMs < handoverMaxMs;
+    // The stream of a bundle is closed when it is finished. So if this shard has reported on the GitRepo and has no such stream,
+    // the other shard's copy is outdated, unless that shard has only just released it.
+    const isBundleStream = it.identity.subject !== "";
+    const isJustReleased = now - it.orphanedMs < handoverMaxMs;
+    return !isBundleStream || !hasReportedHere || isJustReleased;
   });
   if (newer.length === 0) return "new";
   const isStillTheirs = newer.some((it) => it.orphanedFor !== "moved");

@@ -86,6 +86,7 @@ export function sanitizeError(raw: unknown, mayQuoteSecret: boolean): string {
   const own = summaryMatch === null ? whole : whole.slice(0, summaryMatch.index);
   // Tokens are removed before the last cut, because half of a token might not be recognised.
   const plain = stripTokens(sanitizeText(stripDumps(own), 4 * limits.conditionMessageMax));
+  // A summary that was already cut, such as `ErrApplied(2)`, quotes nothing.
   const isSummaryOnly = /^\w+\(\d+\)$/.test(own);
   const shouldRedact = !isSummaryOnly && (mayQuoteSecret || aboutSecret.test(own));
   return sanitizeText(

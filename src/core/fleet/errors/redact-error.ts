@@ -100,6 +100,7 @@ function findNextStart({ text, freeTextStart }: RedactionInput, { end, isBeforeV
     if (matchAt(resumePoint, text, index) !== undefined) return { index, safe: safePattern };
     if (index < valueEnd) continue;
     const safe = matchAt(index < freeTextStart ? safeAfterUnknownWord : safeInFreeText, text, index);
+    // The scan resumes at a safe pattern other than the placeholder, or at a sentence of known words.
     const canResume = safe === undefined ? beginsSentence(text, index) : !/^"?\[withheld/.test(safe);
     if (canResume) return { index, safe: safeAfterUnknownWord };
     const isUnquoted = matchAt(beforeUnquotedValue, text, index) !== undefined;
@@ -138,6 +139,7 @@ function matchKnownWord(text: string, index: number): string | undefined {
 
 /** Scans up to the first unknown part. */
 function scanKnownPart({ text, freeTextStart }: RedactionInput, start: ScanStart): KnownPart {
+  // The words of the current clause are held back in `clause`, because they may be dropped if an unknown word follows.
   let known = "";
   let clause = "";
   let { index: end, safe } = start;

@@ -42,6 +42,7 @@ export function stripDumps(error: string): string {
     dumpStart.lastIndex = end;
     const start = dumpStart.exec(error)?.index;
     if (start === undefined) break;
+    // A wrapper of one plain value begins like a dump, but is kept.
     const plainEnd = findMatchEnd(plainValue, error, start);
     const isDump = plainEnd === start;
     kept += isDump ? error.slice(end, start) + dumpPlaceholder : error.slice(end, plainEnd);
@@ -68,6 +69,7 @@ function findDumpEnd(text: string, start: number): number {
   let escapes: number | undefined;
   for (let index = start; index < text.length; index += 1) {
     const character = text.charAt(index);
+    // An unescaped quote before a separator closes the quoted text around the dump, even if the dump's brackets are still open.
     if (character === '"' && isInQuotes && backslashes % 2 === 0 && /[:,\s\]]/.test(text[index + 1] ?? " ")) return index;
     if (character === '"') {
       escapes ??= backslashes;
@@ -84,6 +86,7 @@ function findDumpEnd(text: string, start: number): number {
   return text.length;
 }
 
+/** True if `next`, the two characters after a closing bracket, show that the error's own text continues there. */
 function isDumpOver(next: string, isInQuotes: boolean): boolean {
   return isInQuotes ? next.startsWith('"') : /^(?:$|\s|[:,;.)\]"'](?:$|[\s:,;)\]])|\\")/.test(next);
 }

@@ -201,6 +201,7 @@ export function buildHistoryApp(
     );
   });
   const { name = "" } = members[0]?.app ?? {};
+  // An app of only HelmOps is named `helmop/NAME`, unless a label gives its name.
   const isOfHelmOps = members.every((it) => getHelmOpName(it.gitRepo) !== null && it.labels?.app === undefined);
   const state = getWorstState(stages.map((it) => it.state));
   return { namespace: stages[0]?.history.namespace ?? "", name: isOfHelmOps ? toHelmOpRecordName(name) : name, stages, state };

@@ -113,14 +113,16 @@ function deriveLiveStatus(history: RolloutHistory, parent: HistoryStage): LiveSt
 function getBundleLiveStatus(history: RolloutHistory, stage: HistoryStage): LiveStageStatus {
   const { parent, current, unreadyCause } = history;
   const { state, present, problem, unseenSinceMs } = stage;
+  // The bundle is its GitRepo's only one, so the GitRepo's status applies to it.
   if (parent === undefined)
     return { ...((state === "unready" || state === "behind") && { state }), present, problem, unseenSinceMs };
   const { total } = current.clusters;
+  // Fleet's count applies to one bundle only if all clusters are ready. Otherwise any bundle may be the one that is not ready.
   const base = { unseenSinceMs, present: present && present.ready === present.total ? { ready: total, total } : undefined };
   if (current.state !== "deployed") return { ...base, problem };
   if (unreadyCause !== undefined) return { unseenSinceMs, state: "unready", problem: unreadyCause };
-  const isBehindFleet = problem !== undefined && (state === "behind" || state === "unready");
-  if (isBehindFleet && !hasUnhealthyBundle(parent)) return { ...base, state: "behind", problem };
+  const isContradictedByFleet = problem !== undefined && (state === "behind" || state === "unready");
+  if (isContradictedByFleet && !hasUnhealthyBundle(parent)) return { ...base, state: "behind", problem };
   const text = `${parent.gitRepo} failed at ${shortenSha(parent.current.commit)}: ${parent.current.cause}`;
   const failure = { problem: text, isProblemOfParent: true } as const;
   if (state === "failed" && history.isSkipped === true) return { ...base, state: "behind", ...failure };

@@ -43,9 +43,10 @@ export function countLiveClusters(
   if (fleet === undefined || fleet.total === 0) return undefined;
   if (hasAllClusters) return { ready: fleet.ready, total: fleet.total };
   const states = (clusters ?? []).map((it) => fleet.isReadyOn.get(it.key ?? `${namespace}/${it.name}`));
-  // A cluster can be unready although none of its resources is, for example if Helm rejects the release.
-  const isExplained = [...fleet.isReadyOn.values()].filter((it) => !it).length >= fleet.total - fleet.ready;
+  // A cluster can be unready although all its resources are ready, for example if Helm rejects the release. `isReadyOn` then
+  // does not show which cluster it is.
+  const showsAllUnready = [...fleet.isReadyOn.values()].filter((it) => !it).length >= fleet.total - fleet.ready;
   if (states.length > 0 && fleet.ready === 0) return { ready: 0, total: states.length };
-  if (states.length === 0 || states.includes(undefined) || !isExplained) return undefined;
+  if (states.length === 0 || states.includes(undefined) || !showsAllUnready) return undefined;
   return { ready: states.filter(Boolean).length, total: states.length };
 }

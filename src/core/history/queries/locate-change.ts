@@ -32,9 +32,11 @@ function collectEvidence(stages: readonly HistoryStage[], change: HistoryChange)
   const arrivals = stages.flatMap(({ history }) => history.rollouts.findLast(createChangeFilters(history, change).adds) ?? []);
   return {
     hasArrived: arrivals.length > 0,
+    // -Infinity if the change was already running when a history began.
     firstSeenMs: Math.min(...arrivals.map((it) => (it.wasFound === true ? -Infinity : it.startedMs))),
     isPush: arrivals.some((it) => it.pushes?.some(({ commit }) => commit === change.commit)),
-    laterCommits: new Set(stages.flatMap(({ history }) => (isInCurrent(change, history) ? history.current.commit : []))),
+    // Commits that descend from the change, on stages where it does not run, for example because it was reverted.
+    laterCommits: new Set(stages.flatMap(({ history }) => (isInactiveAncestor(change, history) ? history.current.commit : []))),
     commits: new Set(stages.flatMap(({ history }) => listCommitsContaining(change, history))),
   };
 }
@@ -76,22 +78,25 @@ function inferFromOtherStages(
   const { knownSinceMs, rollouts } = history;
   const ended = getEndedPresence(history);
   if (ended !== null) return ended;
-  const isWatched = hasArrived && rollouts.length > 0 && knownSinceMs <= firstSeenMs;
+  // Only a history that began before the change first reached any stage would have recorded the change's arrival.
+  const coversArrival = hasArrived && rollouts.length > 0 && knownSinceMs <= firstSeenMs;
   const since = rollouts.filter((it) => (it.deployedMs ?? -Infinity) >= firstSeenMs);
   // Any later rollout may have brought a commit, unless it is a push and the rollout lists its pushes.
   const wouldList = (it: PastRollout) => change.number !== undefined || (isPush && it.pushes !== undefined);
   const incomplete = since.findLast((it) => it.wasFound || it.mayLackPullRequests || !wouldList(it));
   const copy = since.findLast((it) => mentionsChange(it, change));
-  const byCommit = getPresenceByCommits(history, commits, isWatched && incomplete === undefined && !copy ? "unchanged" : "runs");
+  // If no rollout can have brought the change, and the running commit has it anyway, then it changed nothing on this stage.
+  const wasNeverRolledOut = coversArrival && incomplete === undefined && !copy;
+  const byCommit = getPresenceByCommits(history, commits, wasNeverRolledOut ? "unchanged" : "runs");
   if (byCommit !== null) return byCommit;
-  if (!isWatched) return { state: "unknown", unknownReason: "beforeHistory" };
+  if (!coversArrival) return { state: "unknown", unknownReason: "beforeHistory" };
   if (copy !== undefined) return { state: "unknown", unknownReason: "mayBeCopied", rollout: copy };
   if (incomplete !== undefined) return { state: "unknown", unknownReason: "incompleteRollout", rollout: incomplete };
   return { state: laterCommits.has(history.running?.commit ?? "") ? "unchanged" : "notYet" };
 }
 
 /** True if a change that does not run on the stage is still an ancestor of its commit. */
-function isInCurrent(change: HistoryChange, history: RolloutHistory): boolean {
+function isInactiveAncestor(change: HistoryChange, history: RolloutHistory): boolean {
   const states: readonly (PresenceState | undefined)[] = ["failed", "heldUp", "reverted", "overwritten", "unconfirmed"];
   const since = history.rollouts.slice(0, history.rollouts.findIndex(createChangeFilters(history, change).adds) + 1);
   return states.includes(getChangePresence(history, change)?.state) && since.every((it) => it.rolledBackFrom === undefined);
@@ -102,7 +107,9 @@ function listCommitsContaining(change: HistoryChange, history: RolloutHistory): 
   const { rollouts, running } = history;
   const adding = rollouts.filter(createChangeFilters(history, change).adds).map((it) => it.commit);
   const { state, rollout, by } = getChangePresence(history, change) ?? {};
-  if (rollout === undefined || (state !== "runs" && state !== "degraded" && by === undefined)) return adding;
+  // `by` is set if a later change has edited the lines. The later commits still have the change then.
+  const isInLaterCommits = state === "runs" || state === "degraded" || by !== undefined;
+  if (rollout === undefined || !isInLaterCommits) return adding;
   const later = rollouts.slice(0, rollouts.indexOf(rollout)).filter(isRolloutDeployed);
   return [...adding, ...later.map((it) => it.commit), ...(running === undefined ? [] : [running.commit])];
 }

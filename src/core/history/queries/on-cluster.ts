@@ -85,7 +85,8 @@ export function selectClusterVersions<Commit extends RunningCommit>(
   commit: Commit,
   { onCluster: cluster }: HistoryStage,
 ): Commit {
-  const own = cluster && commit.groups?.find((it) => it.clusters?.includes(cluster.name) !== false);
+  // The last group names no clusters, and stands for all that are in no other group.
+  const own = cluster && commit.groups?.find((it) => it.clusters === undefined || it.clusters.includes(cluster.name));
   if (own === undefined) return commit;
   const isCommonToAll = (it: Version) => it.kind === "pin" || it.isSetInValues === true;
   return {

@@ -6,7 +6,9 @@ import type { PastRollout, RolloutHistory, RolloutOutcome } from "../rollout-his
  */
 export type ShownOutcome = RolloutOutcome | "heldUp";
 
-/** The rollouts of a history, newest first. Those of one bundle include each change that Fleet's Job could not read in its folder. */
+/**
+ * The rollouts of a history, newest first. Those of one bundle include each change that Fleet's Job could not read in its folder.
+ */
 export function listPastRollouts({ rollouts, parent, bundle, knownSinceMs }: RolloutHistory): readonly PastRollout[] {
   if (parent === undefined || bundle === undefined) return rollouts;
   const app = bundle.app?.name ?? bundle.shortName;
@@ -19,8 +21,8 @@ export function listPastRollouts({ rollouts, parent, bundle, knownSinceMs }: Rol
 }
 
 /**
- * The outcome to show for one of `rollouts`. A rollback gives all that it undoes the stored outcome "rolledBack". But a failure
- * stays a failure, and a rollout that was only undone along with a newer one has its own outcome again once its change is back.
+ * The outcome to show for one of `rollouts`. Every rollout that a rollback undoes is stored as "rolledBack". Its earlier outcome
+ * is shown instead if it had failed, or if it was only undone along with a newer rollout and its change has been deployed again.
  */
 export function getShownOutcome(rollout: PastRollout, rollouts: readonly PastRollout[]): ShownOutcome {
   const { outcome, isHeldUp } = rollout;

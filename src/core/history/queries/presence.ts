@@ -78,7 +78,9 @@ export function getChangePresence(history: RolloutHistory, change: HistoryChange
     if (edit !== undefined) return { ...settled, state: edit.isSuperseded ? "superseded" : "ran", by: edit.by };
     return settled.state === "runs" ? applyDegradation(settled, history) : settled;
   }
-  if (settled !== null && !(unfinished.includes(lastListing) && filters.adds(lastListing))) return settled;
+  // `settled` is the state by the deployed rollouts alone. It is outdated if an unfinished rollout adds the change again.
+  const isBeingAdded = unfinished.includes(lastListing) && filters.adds(lastListing);
+  if (settled !== null && !isBeingAdded) return settled;
   return filters.adds(lastListing)
     ? getUnfinishedPresence(history, lastListing, change)
     : getRemovalPresence(lastListing, unfinished);
@@ -161,9 +163,9 @@ function getSettledPresence(
     return { state: "unknown", unknownReason: "createdAgain" };
   const later = deployed.slice(0, index);
   // A push that the rollouts list is followed like a pull request. For any other commit, the rollouts do not show a revert.
-  const isListed =
+  const isTrackedPush =
     rollout.pushes?.some((it) => it.commit === change.commit) === true && later.every((it) => it.pushes !== undefined);
-  const isUnlistedCommit = change.number === undefined && !isListed;
+  const isUnlistedCommit = change.number === undefined && !isTrackedPush;
   const rollback = later.findLast((it) => rollsBack(it, { addedBy: rollout, change, history }));
   // After a rollback, a newer commit usually has the change again. Only a complete list of pull requests shows that it does not.
   const since = rollback === undefined ? later : later.slice(0, later.indexOf(rollback));
@@ -173,6 +175,7 @@ function getSettledPresence(
   if (removal !== undefined)
     return { state: stateByRemoval[removal.by], reason: removal.reason, sinceMs: rollout.deployedMs, rollout };
   if (rollback !== undefined) return { state: "rolledBack", sinceMs: rollback.deployedMs, rollout: rollback };
+  // The rollout is marked as undone, but no newer rollout is a rollback, so the time of the rollback is not known.
   if (rollout.outcome === "rolledBack" && ownAndNewer.every((it) => it === rollout || it.rolledBackFrom === undefined))
     return { state: "rolledBack" };
   const first = isUnlistedCommit ? rollout : (findFirstOfRun(deployed.slice(index + 1), { adds, findRemoval }) ?? rollout);
@@ -198,6 +201,7 @@ function rollsBack(rollout: PastRollout, { addedBy, change, history: { rollouts 
   const isListComplete = change.number !== undefined && takenAway.length > 0 && mayLackPullRequests !== true;
   if (rolledBackFrom === undefined || isListComplete) return false;
   const getIndex = ({ commit }: PastRollout) => rollouts.findLastIndex((it) => it.commit === commit);
+  // The rollouts are newest first, so a greater index means that a commit first came earlier.
   return addedBy.outcome === "rolledBack" || rolledBackFrom === addedBy.commit || getIndex(rollout) > getIndex(addedBy);
 }
 

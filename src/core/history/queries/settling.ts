@@ -28,7 +28,10 @@ interface SettlingOptions {
   readonly before?: HistoryLags;
 }
 
-/** Sets `FleetCounts.settlingTargets`. */
+/**
+ * Sets `FleetCounts.settlingTargets` to the targets whose lag is tolerated. Pass the returned `lags` to the next call as
+ * `before`.
+ */
 export function markSettlingTargets(
   present: LiveStatus,
   { histories, now, before }: SettlingOptions,
@@ -48,6 +51,8 @@ export function markSettlingTargets(
     }
     // The reader's clock may be behind that of the cluster.
     const isRecent = (ms: number | undefined) => ms !== undefined && Math.abs(now - ms) < settleMs + delayMs;
+    // The commit is new if a webhook announced it recently, the history was in sync recently, or another rollout of it just
+    // began.
     const toleratedSinceMs =
       lag.toleratedSinceMs ??
       [fleet.announcedMs, lag.inSyncMs].find(isRecent) ??

@@ -19,11 +19,13 @@ export function getStageAtTime(
   const knownUntilMs = current.state === "unknown" ? current.sinceMs : Infinity;
   if (atMs < knownSinceMs || atMs >= knownUntilMs) return { state: "unknown", cause: "" };
   const begun = rollouts.filter((it) => it.startedMs <= atMs);
-  const removed = begun.findIndex(({ removedMs = Infinity }) => removedMs <= atMs);
-  if (removed === 0 || atMs >= deletedMs) return { state: "removed", cause: "" };
+  const removedIndex = begun.findIndex(({ removedMs = Infinity }) => removedMs <= atMs);
+  if (removedIndex === 0 || atMs >= deletedMs) return { state: "removed", cause: "" };
   const [newest] = begun;
   if (newest === undefined) return { state: "unknown", cause: "" };
-  const ran = (removed === -1 ? begun : begun.slice(0, removed)).find(({ deployedMs = Infinity }) => deployedMs <= atMs);
+  // What was deployed before the app's last removal no longer ran.
+  const sinceRemoval = removedIndex === -1 ? begun : begun.slice(0, removedIndex);
+  const ran = sinceRemoval.find(({ deployedMs = Infinity }) => deployedMs <= atMs);
   const { failure } = newest;
   const isFailing = failure !== undefined && failure.sinceMs <= atMs && atMs < (failure.untilMs ?? Infinity);
   const cause = isFailing ? failure.cause : "";

@@ -15,7 +15,9 @@ export interface StageGap {
   readonly to: HistoryStage;
   /** Newest first. */
   readonly changes: readonly HistoryChange[];
-  /** Set, and `changes` is empty, if only versions tell the stages apart: they read different sources, or have the same changes. */
+  /**
+   * Set, and `changes` is empty, if only versions tell the stages apart: they read different sources, or have the same changes.
+   */
   readonly versions?: readonly MissingVersion[] | undefined;
   /** False if the later stage may be missing more than the histories show. */
   readonly isComplete: boolean;
@@ -43,14 +45,15 @@ const uncertainStates: ReadonlySet<PresenceState | undefined> = new Set(["unknow
  * because they are not a step on the way to production.
  */
 export function listStageGaps({ stages }: HistoryApp): readonly StageGap[] {
-  const divided = new Set(stages.filter((it) => it.history.target !== "").map((it) => getSourceKey(it.history)));
+  const withNamedTargets = new Set(stages.filter((it) => it.history.target !== "").map((it) => getSourceKey(it.history)));
   const live = stages.filter(({ history: it }) => it.current.state !== "removed");
-  const steps = live.filter(({ history }) => history.target !== "" || !divided.has(getSourceKey(history)));
+  const steps = live.filter(({ history }) => history.target !== "" || !withNamedTargets.has(getSourceKey(history)));
   // A stage is compared with the last stage of the step before it: prod-eu and prod-us both with staging.
   const lastOfSteps = steps.filter((it, index) => it.step !== steps[index + 1]?.step);
   const earlier = new Map(lastOfSteps.slice(1).map((it, index) => [it.step, lastOfSteps[index]]));
   return steps.slice(1).map((to, index) => {
     const previous = steps[index] as HistoryStage;
+    // The targets of one GitRepo share a step, but a change reaches them in order.
     const from = isSameMember(previous.history, to.history) ? previous : (earlier.get(to.step) ?? previous);
     return sharesCommits(from.history, to.history) ? addVersionGap(compareByCommits(from, to)) : compareByVersions(from, to);
   });
@@ -65,9 +68,11 @@ function isSameMember(one: RolloutHistory, other: RolloutHistory): boolean {
  */
 function addVersionGap(byCommits: StageGap): StageGap {
   const { from, to, changes, isComplete } = byCommits;
-  const isSameSource = from.history.running?.commit === to.history.running?.commit || isSameBranch(from.history, to.history);
-  if (changes.length > 0 || !isSameSource) return byCommits;
+  const hasSameCommitOrBranch =
+    from.history.running?.commit === to.history.running?.commit || isSameBranch(from.history, to.history);
+  if (changes.length > 0 || !hasSameCommitOrBranch) return byCommits;
   const { versions, areAllKnown, areAllOrdered } = compareVersions(from, to, (it) => it.kind !== "pin");
+  // `hasOwnValues`: Helm values differ between clusters, and may set a version that the history does not list.
   const mayHideVersions = [from, to].some((it) => it.history.hasOwnValues) && !areAllKnown;
   return {
     ...byCommits,
@@ -142,7 +147,7 @@ function compareByCommits(from: HistoryStage, to: HistoryStage): StageGap {
   const shared = deployed.findIndex((it) => it.commit === toCommit);
   const newer = shared === -1 ? deployed : deployed.slice(0, shared);
   const unseen = listUnseenRollouts(from, to).filter((it) => newer.includes(it));
-  // A commit that the later stage has seen, and whose change it does not wait for, was for other stages.
+  // If the later stage has received a commit and does not wait for its change, then that change affects only other stages.
   const isAwaited = (change: HistoryChange) => awaitedStates.has(getChangePresence(to.history, change)?.state);
   const possiblyMissing = newer.flatMap((it) =>
     listRolloutChanges(it, from.history).filter((change) => unseen.includes(it) || isAwaited(change)),
@@ -153,9 +158,10 @@ function compareByCommits(from: HistoryStage, to: HistoryStage): StageGap {
     if (presentStates.has(laterState) || !(presentStates.has(earlierState) || uncertainStates.has(earlierState))) return [];
     return [{ change, isCertain: !uncertainStates.has(earlierState) && !uncertainStates.has(laterState) }];
   });
-  const isListed = (it: PastRollout) => it.mayLackPullRequests !== true && (it.pushes !== undefined || it.wasFound === true);
+  const hasCompleteLists = (it: PastRollout) =>
+    it.mayLackPullRequests !== true && (it.pushes !== undefined || it.wasFound === true);
   const relevant = [...unseen, ...(unseen.length < newer.length ? listUnfinishedRollouts(to.history) : [])];
-  const isComplete = evaluated.every((it) => it.isCertain) && relevant.every(isListed);
+  const isComplete = evaluated.every((it) => it.isCertain) && relevant.every(hasCompleteLists);
   return { from, to, changes: evaluated.filter((it) => it.isCertain).map((it) => it.change), isComplete };
 }
 

@@ -54,6 +54,9 @@ export function compareStageWithFleet(
   };
 }
 
+/**
+ * A problem in Fleet's status that no history has; "" if none. `isCounted`: Fleet's count of this stage's own clusters is known.
+ */
 function describeUnexplainedProblem(
   { ready, total, commit, pollError, applyError }: FleetCounts,
   { live, isCounted }: { readonly live: readonly RolloutHistory[]; readonly isCounted: boolean },
@@ -69,5 +72,7 @@ function describeUnexplainedProblem(
 /** The number of clusters that the history does not claim to be ready. */
 function countExpectedUnready({ current: { state, clusters: counts }, clusters }: RolloutHistory): number {
   if (state !== "deployed") return counts.total;
+  // A deployed stage may have excluded its offline clusters. Without a list of the clusters, all offline ones are assumed
+  // excluded.
   return Math.min(counts.offline, clusters?.filter((it) => it.isBehind).length ?? Infinity);
 }

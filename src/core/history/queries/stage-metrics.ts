@@ -17,8 +17,8 @@ export interface StageMetrics {
   /** The median time from the merge of a pull request until it first ran on every cluster. */
   readonly leadTimeMs: number | null;
   /**
-   * `finished` counts the rollouts that have a result. `failures` counts those among them that failed or degraded, or whose change
-   * was reverted, and one for each rollback. The rate is from 0 to 1.
+   * `finished` counts the rollouts that have a result. `failures` counts those among them that failed or degraded, or whose
+   * change was reverted, and one for each rollback. The rate is from 0 to 1.
    */
   readonly finished: number;
   readonly failures: number;
@@ -35,9 +35,10 @@ export function computeStageMetrics(history: RolloutHistory, now: number): Stage
   const fromMs = Math.max(knownSinceMs, toMs - periodMs);
   const counted = rollouts.filter((it) => it.startedMs >= fromMs && it.wasFound !== true);
   const deployed = counted.filter((it) => it.deployedMs !== undefined);
-  const durations = deployed.flatMap(({ startedMs, deployedMs = 0, endedMs = deployedMs, failure }) =>
-    endedMs < deployedMs || (failure?.sinceMs ?? Infinity) < deployedMs ? [] : [deployedMs - startedMs],
-  );
+  const durations = deployed.flatMap(({ startedMs, deployedMs = 0, endedMs = deployedMs, failure }) => {
+    const wasReplacedOrFailedFirst = endedMs < deployedMs || (failure?.sinceMs ?? Infinity) < deployedMs;
+    return wasReplacedOrFailedFirst ? [] : [deployedMs - startedMs];
+  });
   const reverted = findRevertedRollouts(rollouts);
   const isFailure = (it: PastRollout) => hasFailed(it, rollouts) || reverted.has(it);
   const failures = counted.filter(isFailure).length;
@@ -86,7 +87,7 @@ function findRevertedRollouts(rollouts: readonly PastRollout[]): RevertTimes {
 /** A pull request counts once, even if it is removed and deployed again. */
 function listLeadTimes(rollouts: readonly PastRollout[], fromMs: number): readonly number[] {
   const firstRuns = new Map<string, number | null>();
-  // The rollouts are newest first, so the first run is set last.
+  // The rollouts are newest first, so the first run is set last. null means that the first run gives no lead time.
   for (const { pullRequests, deployedMs, startedMs, wasFound, rolledBackFrom } of rollouts) {
     if (deployedMs === undefined) continue;
     const isCounted = startedMs >= fromMs && wasFound !== true && rolledBackFrom === undefined;

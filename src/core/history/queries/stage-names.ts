@@ -51,6 +51,7 @@ export function formatChangedClusters(stage: string, rollout: PastRollout | unde
   const { changed = [], changedCount = 0, addedCount = 0 } = rollout?.changes ?? {};
   const choices = changed.map(({ places }) => places?.partly?.[0] ?? places);
   const [first] = choices;
+  // `places` is set only for a bundle that was changed on some of its clusters. An added or unlisted bundle may be on all.
   const isPartial = changed.length === changedCount + addedCount && choices.every((it) => it?.clusters.length);
   if (first === undefined || !isPartial) return stage;
   if (choices.some((it) => !isSameValue(it, first))) return `${stage} (some clusters)`;

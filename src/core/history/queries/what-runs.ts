@@ -43,8 +43,8 @@ export function findWhatRuns(appName: string, stage: HistoryStage): { runs: Runn
 }
 
 /**
- * Errors that leave the workload as it was: Helm cannot build the release, or the API server rejects the workload itself. After any
- * other error, Helm may have updated the workload.
+ * Errors that leave the workload as it was: Helm cannot build the release, or the API server rejects the workload itself. After
+ * any other error, Helm may have updated the workload.
  */
 const rejectionPattern =
   /resource mapping not found|no matches for kind|(?:parse|execution) error (?:at|on) |executing "[^"]*" at <|^(?:Deployment|StatefulSet|DaemonSet)\.apps "/;
@@ -52,8 +52,9 @@ const rejectionPattern =
 /** True if the change is known to have replaced nothing. Only the error of Helm or the API server can show that. */
 function isRejected({ history, onCluster }: HistoryStage): boolean {
   const { cause, clusters } = history.current;
-  const isOnAll = clusters.failed + (onCluster === undefined ? 0 : clusters.ready) === clusters.total;
-  const isUnapplied = history.blocked !== undefined || (isOnAll && rejectionPattern.test(cause));
+  // The error must apply to all clusters in question: those of the stage or, in a query for one cluster, all that are not ready.
+  const hasFailedOnAll = clusters.failed + (onCluster === undefined ? 0 : clusters.ready) === clusters.total;
+  const isUnapplied = history.blocked !== undefined || (hasFailedOnAll && rejectionPattern.test(cause));
   // Other bundles of the GitRepo, or an earlier change that failed too, may have been applied.
   return isUnapplied && history.bundleCount === undefined && history.rollouts[1]?.deployedMs !== undefined;
 }
