@@ -14,7 +14,9 @@ const branchHeadRetryMs = 300_000;
 export function isDesiredCommit(memory: RolloutMemory, gitRepo: GitRepoRecord): boolean {
   const commit = memory.key?.commit ?? "";
   if (commit === "") return false;
-  if (gitRepo.revision !== "" && (!isSha(gitRepo.revision) || gitRepo.revision === commit)) return true;
+  // A revision that is not a SHA, such as a tag, cannot be compared with the commit, and counts as pinning it.
+  const isPinned = gitRepo.revision !== "" && (!isSha(gitRepo.revision) || gitRepo.revision === commit);
+  if (isPinned) return true;
   const { branchHead } = memory;
   if (branchHead !== null && branchHead.sha === commit && branchHead.requestedMs >= memory.startedMs) return true;
   return memory.polls.laterCount >= 2 && !mayBeLateWebhook(commit, gitRepo);
@@ -31,7 +33,8 @@ export function getBranchHeadQueryMs(memory: RolloutMemory, gitRepo: GitRepoReco
   const isUnconfirmed = memory.writtenMs !== Infinity && memory.confirmedMs === Infinity;
   if (isUnconfirmed && lastQueryMs < memory.firstAppliedMs) return memory.firstAppliedMs;
   if (isDesiredCommit(memory, gitRepo)) return null;
-  if (!isPollingOffOrSlow(gitRepo) && !mayBeLateWebhook(memory.key.commit, gitRepo)) return null;
+  const canPollsDecide = !isPollingOffOrSlow(gitRepo) && !mayBeLateWebhook(memory.key.commit, gitRepo);
+  if (canPollsDecide) return null;
   if (lastQueryMs < memory.startedMs) return memory.startedMs;
   const retryMs = lastQueryMs + branchHeadRetryMs;
   return timer.hasPassed(retryMs) ? retryMs : null;

@@ -113,6 +113,7 @@ function evaluateScope(
   // A pre-existing failure waits for the commit's own changes, with two exceptions. A change that did not fix the failure has
   // already had its grace, and a failure that began after the commit has no change to wait for.
   const awaitsOwnChanges = found?.standingSinceMs !== undefined && found.hasOpenChange !== true && found.beganLater !== true;
+  // The failure of a Job is never deferred.
   const { failure, isConfirming } =
     awaitsOwnChanges && found.kind !== "job"
       ? deferPreexistingFailure({ scope, tally, findings }, found, timer)
@@ -123,6 +124,7 @@ function evaluateScope(
     isDeployed: findings.reasons.length === 0,
     hasSettled: () => timer.hasPassed(findings.settlingSinceMs + timing.settleMs),
   });
+  // No object changes when a rejected commit becomes the rollout's commit, or when a Job that was not seen counts as missed.
   if (memory.rejected !== null) timer.wakeAt(memory.rejected.sinceMs + limits.rejectedMs);
   if (memory.job.outcome === "notSeen") timer.wakeAt(memory.startedMs + limits.watchLagMs);
   const confirming = phase === "deploying" && findings.reasons.length === 0;

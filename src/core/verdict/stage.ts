@@ -1,6 +1,7 @@
 import type { DeploymentLocation } from "../fleet/bundle-record.ts";
 
-// core/app/stage.ts has the rule, and core/state/stage-resolver.ts applies it to a GitRepo.
+// The types for stages, such as dev and prod. core/app/stage.ts decides which stage a bundle has on a cluster, and
+// core/state/stage-resolver.ts applies that decision to a GitRepo.
 
 /** The stage of a bundle on a cluster. */
 export interface Stage {

@@ -27,7 +27,9 @@ export const rancherIdLabel = "management.cattle.io/cluster-name";
 export function getRancherId(cluster: ClusterRecord, all: Iterable<ClusterRecord>): string {
   const id = cluster.labels[rancherIdLabel] ?? "";
   const isPlatform = isPlatformNamespace(cluster.namespace);
-  if (!isObjectName(id) || (id === "local" && !isPlatform)) return "";
+  // "local" is the ID of Rancher's own cluster.
+  const isTenantClaimingLocal = id === "local" && !isPlatform;
+  if (!isObjectName(id) || isTenantClaimingLocal) return "";
   const duplicates = [...all].filter((it) => it.uid !== cluster.uid && it.labels[rancherIdLabel] === id);
   return duplicates.some((it) => !isPlatform || isPlatformNamespace(it.namespace)) ? "" : id;
 }

@@ -42,7 +42,8 @@ export function listUnreadyWorkloads(
     const { timer } = context;
     const sinceMs = clusters.reduce((ms, it) => Math.min(ms, getBrokenMs(it)), Infinity);
     const found = sampleCause({ key: `${bundle.facts.name} ${bundle.facts.revision} ${name}`, clusters, sinceMs }, context);
-    // A cause ends when its cluster has other work, or has been ready for longer than a crashing Pod is.
+    // The cause no longer applies once the cluster that was read has another deployment id, or has been ready for `firstReadMs`.
+    // A shorter time is not enough, because a crashing Pod can be ready for a moment.
     const sampled = own.find(
       (it) => isSameDeployment(it.deployment, found?.deployment) && !timer.hasPassed(it.assignment.health.okMs + firstReadMs),
     );
@@ -132,6 +133,7 @@ export function applyPodCauses(
   };
 }
 
+/** The workload's cause, if it is a failure that is new in this rollout (`isNewProblem`). The list has at most one item. */
 function listNewCauses(unready: UnreadyWorkload, rollout: Rollout): readonly { id: string; reason: Reason }[] {
   const { clusters, cause } = unready;
   if (cause === undefined || cause.kind === "slow") return [];

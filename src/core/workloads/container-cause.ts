@@ -82,18 +82,19 @@ function diagnoseExited(container: Container, formatter: FindingFormatter): PodF
   const restarts = toNumber(status["restartCount"]);
   const exitCode = toNumber(getField(ended, "exitCode"));
   const ranMs = parseTimeMs(getField(ended, "finishedAt")) - parseTimeMs(getField(ended, "startedAt"));
-  const loop = restarts > 0 && ranMs < limits.steadyMaxMs && ({ isCrashLoop: true } as const);
-  if (reason === "OOMKilled") return { ...buildMemoryFinding("OOMKilled", spec, formatter), ...loop };
+  const crashLoopFlag = restarts > 0 && ranMs < limits.steadyMaxMs && ({ isCrashLoop: true } as const);
+  if (reason === "OOMKilled") return { ...buildMemoryFinding("OOMKilled", spec, formatter), ...crashLoopFlag };
   if (reason === "StartError" || reason === "ContainerCannotRun")
     return diagnoseStart({ spec, step: "started", message: readRawMessage(message) }, formatter);
   // The node has lost the container, as in a reboot, so the exit code is only a placeholder.
   if (reason === "Unknown" || reason === "ContainerStatusUnknown") return undefined;
+  // A clean exit is a problem only if it repeats in a container that should keep running.
   if (exitCode === 0 && (restarts === 0 || isMeantToEnd(container))) return undefined;
   const { subject } = formatter;
   // Many apps exit once, because they start before their database.
   if (restarts === 0 && restartsContainers(pod))
     return { kind: "slow", text: `${subject}: exited once with exit code ${exitCode}` };
-  return { kind: "crash", text: formatCrash(subject, exitCode, restarts), ...loop };
+  return { kind: "crash", text: formatCrash(subject, exitCode, restarts), ...crashLoopFlag };
 }
 
 /** For example `web crashes: exit code 1, 4 restarts`. */

@@ -23,10 +23,13 @@ export function sampleRunningImages(
   context: SamplingContext,
 ): BundleFacts["running"] {
   const { facts, record, isKnown } = bundle;
+  // Images that were stored for the same content are not read again.
   const same = stored.find((it) => (isKnown ? it.digest === facts.digest : it.revision === facts.revision));
   if (same !== undefined) return same.running;
-  if (!isKnown || record.isConfiguration === true || own.length === 0 || own.some((it) => it.deployment.hasSecretValues))
-    return undefined;
+  const hasNothingToRead = record.isConfiguration === true || own.length === 0;
+  if (!isKnown || hasNothingToRead) return undefined;
+  // An image's name or tag may come from a secret Helm value.
+  if (own.some((it) => it.deployment.hasSecretValues)) return undefined;
   const byId = [
     ...Map.groupBy(own.toSorted(compareByCluster), (it) => it.deployment.stagedDeploymentId).values(),
   ] as unknown as SameIdDeployments[];

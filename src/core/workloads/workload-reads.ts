@@ -87,6 +87,7 @@ export class WorkloadReads {
     if (own?.size === 0) this.#queries.delete(gitRepoUid);
   }
 
+  /** Drops all queries of the GitRepo: at the time Infinity, every query has expired. */
   deleteGitRepo(gitRepoUid: string): void {
     this.sweep(gitRepoUid, Infinity);
   }
@@ -111,6 +112,7 @@ export class WorkloadReads {
     const isFound = (result.cause ?? result.images) !== undefined;
     query.misses = isFound ? 0 : query.misses + 1;
     const previous = isSameDeployment(deployment, query.found?.deployment) ? query.found?.cause : undefined;
+    // If a cluster could not be read, the last result stays, and the next cluster is tried at once, up to `triedClustersMax`.
     if (isFound) query.found = { ...result, cause: result.cause && keepDetailedCause(result.cause, previous), deployment };
     else if (result.problem === undefined || query.misses >= triedClustersMax) query.found = undefined;
     const triesNext = result.problem !== undefined && query.misses < triedClustersMax;
@@ -125,6 +127,7 @@ export function isSameDeployment(one: BundleDeploymentRecord, other: BundleDeplo
 /** Pauses grow with the age of the query, so that an app that stays broken for weeks costs little. */
 function computePauseMs(purpose: WorkloadRead["purpose"], { sinceMs, found }: WorkloadQuery, now: number): number {
   const ageMs = now - sinceMs;
+  // The images of a deployment id are read only once. Infinity means that no further read is due.
   if (purpose === "images") return found === undefined ? Math.min(Math.max(causePauseMs, ageMs), 3_600_000) : Infinity;
   const isExplained = found?.cause !== undefined && found.cause.kind !== "slow";
   return Math.min(Math.max(causePauseMs, ageMs / 30) * (isExplained ? 3 : 1), 300_000);

@@ -38,7 +38,8 @@ export function compareBundleRevisions(before: string, after: string): BundleDif
 }
 
 function compareDigests(before: BundleDigest, after: BundleDigest): BundleDifference {
-  if (after.files !== before.files && after.files !== "" && before.files !== "") return "files";
+  const areFilesKnown = after.files !== "" && before.files !== "";
+  if (areFilesKnown && after.files !== before.files) return "files";
   return after.options === before.options ? "none" : "options";
 }
 
@@ -54,5 +55,7 @@ export function isBundleTouched(
 ): boolean {
   const difference = compareBundleFacts(before, facts);
   if (difference === "unknown") return hasNewIds;
-  return difference !== "none" || (hasNewIds && facts.revision !== before.revision && record?.digests === undefined);
+  const doClustersReadSameFiles = record?.digests === undefined;
+  const hasRevertedChange = hasNewIds && facts.revision !== before.revision && doClustersReadSameFiles;
+  return difference !== "none" || hasRevertedChange;
 }

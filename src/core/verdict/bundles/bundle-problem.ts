@@ -41,6 +41,7 @@ function showsProblem({ verdict, deployment, assignment: { health } }: Evaluated
   // `AwaitingAgent` counts too, because an agent's report does not change if one wrong image tag follows another.
   const isUnready = health.code === "NotReady" || health.code === "AwaitingAgent";
   const isApplied = deployment.appliedDeploymentId === deployment.deploymentId;
+  // The earlier rounds of a crash loop (`unhealthyMs`) count towards `slowStartMs`.
   return isUnready && isApplied && timer.hasPassed(health.codeMs + slowStartMs - health.unhealthyMs);
 }
 

@@ -6,6 +6,10 @@ import { compareBundleFacts } from "./bundle-difference.ts";
 import { getClusterFacts, findClusterPart } from "./parts.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
 
+// A `ClusterSelection` stores some of a bundle's clusters compactly, such as "all of dev, and prod except c7". This file builds
+// and compares selections, and finds the clusters that a change has touched. The stage "" has the clusters that give no stage.
+
+/** An undefined selection has all clusters. */
 export function isInSelection(selection: ClusterSelection | undefined, cluster: StagedCluster): boolean {
   return selection === undefined || matchesFilter(getStageFilter(selection, getClusterStageName(cluster.stage)), cluster.name);
 }
@@ -57,11 +61,12 @@ export function toClusterSelection(
 /** Clusters with the same stage, the same content and the same previous content, so that the first represents all. */
 export type EquivalentClusters = readonly [BundleOnCluster, ...BundleOnCluster[]];
 
-/** Groups clusters by their stage, and by their part in each of these states of their bundle. */
+/** Groups clusters by their stage, and by their part (parts.ts) in each of these states of their bundle. */
 export function groupEquivalentClusters(
   states: readonly (BundleFacts | undefined)[],
   clusters: readonly BundleOnCluster[],
 ): readonly EquivalentClusters[] {
+  // A cluster that is in no part gets the index -1.
   const getPartIndex = (facts: BundleFacts | undefined, cluster: BundleOnCluster) =>
     facts?.parts?.indexOf(findClusterPart(facts.parts, cluster) ?? {});
   const getKey = (it: BundleOnCluster) =>
@@ -76,7 +81,8 @@ export function listTouchedClusters(
 ): readonly EquivalentClusters[] {
   const { facts } = bundle;
   if (before === undefined || facts.digest === undefined) return [];
-  if ((before.parts ?? facts.parts) === undefined && isSameValue(before.stages, facts.stages)) return [];
+  const areClustersEquivalent = (before.parts ?? facts.parts) === undefined && isSameValue(before.stages, facts.stages);
+  if (areClustersEquivalent) return [];
   const isTouched = ([it]: EquivalentClusters) =>
     compareBundleFacts(getClusterFacts(before, it), getClusterFacts(facts, it)) !== "none";
   return groupEquivalentClusters([before, facts], bundle.clusters()).filter(isTouched);
@@ -88,8 +94,8 @@ function findRemovedStages(
   bundle: Pick<TargetBundle, "facts"> | undefined,
 ): ClusterSelection | undefined {
   const stages = before?.stages?.filter((it) => bundle?.facts.stages?.includes(it) !== true) ?? [];
-  const isShown = bundle === undefined || bundle.facts.digest !== undefined;
-  return stages.length > 0 && isShown ? { stages, clusters: [] } : undefined;
+  const isGoneOrKnown = bundle === undefined || bundle.facts.digest !== undefined;
+  return stages.length > 0 && isGoneOrKnown ? { stages, clusters: [] } : undefined;
 }
 
 /** Where a change has touched a bundle since `before`; undefined if it may have touched all its clusters. */

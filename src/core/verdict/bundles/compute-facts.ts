@@ -36,7 +36,7 @@ export function computeBundleFacts(
   const { digest, chartVersion, versions, byVariant } = getContent(bundle, summary, evaluated);
   const isMixed = isKnown && (summary.byId.size > 1 || summary.variants.size > 1);
   const parts = isMixed ? splitIntoParts(evaluated, getStage).map((it) => ({ ...it, summary: summarize(it.evaluated) })) : [];
-  const isKept = bundle.keepsResources ?? (evaluated.length > 0 && evaluated.every((it) => it.deployment.keepsResources));
+  const keepsResources = bundle.keepsResources ?? (evaluated.length > 0 && evaluated.every((it) => it.deployment.keepsResources));
   const facts: BundleFacts = {
     name,
     ...(app !== undefined && { app }),
@@ -49,7 +49,7 @@ export function computeBundleFacts(
     ...(parts.length > 0 && { parts: parts.map((it) => computePartFacts(bundle, it)) }),
     ...(ownFiles !== undefined && { ownFiles }),
     ...(sourceLabels !== undefined && { sourceLabels }),
-    ...(isKept && { keepsResources: true }),
+    ...(keepsResources && { keepsResources: true }),
   };
   if (gitValues === undefined || evaluated.length === 0) return { facts };
   const partValues = parts.length > 0 && { parts: parts.map((it) => ({ ...it.part, optionIds: listOptionIds(it.summary) })) };
@@ -70,7 +70,10 @@ function summarize(evaluated: readonly EvaluatedDeployment[]): DeploymentSummary
   const summary: DeploymentSummary = { chartVersions: new Set(), variants: new Set(), byId: new Map() };
   let last: BundleDeploymentRecord | undefined;
   for (const { deployment, assignment } of evaluated) {
-    if (hasOutdatedIds(assignment) || (last !== undefined && isSameContent(last, deployment))) continue;
+    // A cluster that Fleet holds back may still show the previous content.
+    if (hasOutdatedIds(assignment)) continue;
+    // A repetition of the last content would add nothing to the summary.
+    if (last !== undefined && isSameContent(last, deployment)) continue;
     last = deployment;
     if (deployment.chartVersion !== undefined) summary.chartVersions.add(deployment.chartVersion);
     summary.variants.add(deployment.variant ?? "");

@@ -55,6 +55,7 @@ export function buildTargetBundle(
   // A bundle has the phase of its target, unless another bundle, or the Job's failure, can be the reason for that phase.
   const hasOwnPhase = !isTargetReady && isCurrent && (hasSeveralBundles || isPartial);
   const verdict = hasOwnPhase ? evaluateBundle(record, { own, isKnown, isSettled }, context) : { phase };
+  // For a GitRepo's only bundle, the target's rollout is already the verdict on that bundle alone.
   const alone = hasOwnPhase || hasSeveralBundles ? verdict.alone : rollout;
   const { facts, values } = computeBundleFacts(stripChildVersions(record), own, {
     isKnown,
@@ -105,7 +106,8 @@ function evaluateBundle(
   const isRunning = isKnown && okMs !== Infinity;
   // Each commit gives every BundleDeployment a new label. A bundle that waits only for labels needs no costly verdict of its own.
   const isOnlyLabelling = !isSettled && own.length > 0 && own.every((it) => it.verdict.status === "ready");
-  const alone = isRunning || (isOnlyLabelling && health?.code === null) ? undefined : evaluateAlone(record);
+  const isBundleOk = health?.code === null;
+  const alone = isRunning || (isOnlyLabelling && isBundleOk) ? undefined : evaluateAlone(record);
   if (alone !== undefined) return { phase: alone.phase, alone };
   const hasSettled = () => timer.hasPassed(okMs + timing.settleMs);
   return { phase: computePhase({ hasFailed: false, isDeployed: isRunning && isSettled, hasSettled }) };

@@ -51,8 +51,10 @@ export function hasOnlyChildChanges(
   { record, facts }: Pick<TargetBundle, "record" | "facts">,
   { before, isChanged }: ChangeContext,
 ): boolean {
-  if (facts.ownFiles === "" && (before ?? facts).ownFiles === "") return true;
-  if (record.below?.some((it) => it !== record.name && isChanged(it)) !== true) return false;
+  const deploysNothing = facts.ownFiles === "" && (before ?? facts).ownFiles === "";
+  if (deploysNothing) return true;
+  const hasChangedChild = record.below?.some((it) => it !== record.name && isChanged(it)) === true;
+  if (!hasChangedChild) return false;
   const differs = (read: (it: BundleFacts) => string | undefined) => {
     const [previous, current] = [before && read(before), read(facts)];
     return previous !== undefined && current !== undefined && previous !== current;

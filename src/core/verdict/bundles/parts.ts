@@ -7,6 +7,7 @@ import { isSameValue } from "../../fleet/same-record.ts";
 // The clusters of one bundle can read different overlays and values. Its facts then have a **part** for each content in each
 // stage. So a later comparison shows which clusters a change has touched (cluster-selection.ts).
 
+/** The part that lists the cluster; or else the default part of the cluster's stage; or else the default part without a stage. */
 export function findClusterPart<Item extends BundlePart>(
   parts: readonly Item[] | undefined,
   cluster: StagedCluster,
@@ -22,6 +23,7 @@ export function findClusterPart<Item extends BundlePart>(
 /** The facts of a bundle on one cluster. The digest is not known if the bundle was not in that cluster's stage. */
 export function getClusterFacts({ stages, ...facts }: BundleFacts, cluster: StagedCluster): BundleFacts {
   const stage = getClusterStageName(cluster.stage);
+  // A cluster that gives no stage (""), and facts that list no stages, cannot show that the bundle was absent.
   const isInStage = stage === "" || stages?.includes(stage) !== false;
   if (isInStage && facts.parts === undefined) return facts;
   const {

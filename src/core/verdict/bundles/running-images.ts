@@ -35,7 +35,7 @@ export function addRunningImages({ facts, clusters }: TargetBundle, running: rea
     const results = new Set([...byContent.values()].map((it) => findClusterImages(running, it)));
     const read = [...results].filter((it) => it !== undefined);
     if (read.length === 0) return part;
-    // A part that shares its content with another part may have been read on a cluster of that one.
+    // A part that shares its content with another part may have been read on a cluster of that other part.
     return { ...part, running: results.size === 1 ? read.map((it) => ({ ...it, cluster })) : read };
   });
   return { ...facts, running, parts };
@@ -75,6 +75,7 @@ function mergeImages(versions: readonly Version[], images: readonly Version[]): 
   ]);
 }
 
+/** An unknown name ("") matches every image. */
 function filterBySameName({ name }: Pick<Version, "name">, images: readonly Version[]): readonly Version[] {
   return images.filter((it) => name === "" || getShortImageName(it.name) === getShortImageName(name));
 }
@@ -88,6 +89,7 @@ export function confirmImageChanges(change: BundleChange, facts: BundleFacts | u
     const sameName = filterBySameName(image, running);
     const found = sameName.find((it) => isListedIn(image.after, it));
     if (found !== undefined) return { ...image, name: found.name };
+    // An image that no workload has stays if the files name it (see `mergeImages`), but not if only a Helm value suggests it.
     return sameName.length === 0 && isSetInValues !== true ? image : [];
   });
   const distinct = [...new Map(confirmed.map((it) => [it.name, it])).values()];

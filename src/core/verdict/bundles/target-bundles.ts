@@ -16,6 +16,7 @@ export function buildTargetBundles(evaluated: readonly EvaluatedDeployment[], co
   const shared = summarizeBundles(context);
   const { present, names, isPartial, isWritten, isSettled, getStage } = shared;
   const isLeaving = ({ deployment }: EvaluatedDeployment) => deployment.deleting || !names.has(deployment.bundleName);
+  // The key null collects the BundleDeployments that Fleet is removing.
   const byBundle = Map.groupBy(evaluated, (it) => (isLeaving(it) ? null : it.deployment.bundleName));
   const bundles = present.map((record) => buildTargetBundle({ record, own: byBundle.get(record.name) ?? [] }, shared, context));
   return {
@@ -40,13 +41,14 @@ function summarizeBundles({ scope, timer, findings, rollout: { phase, failure } 
   const isConfirmed =
     isWritten && findings.rolloutReasons.every(({ code }) => code === "JobFailed" || reasonCodes[code].part !== "A");
   // The settle time alone is no reason to evaluate a GitRepo of one plain bundle again.
-  const mayDiffer = present.length > 1 || present.some(mayDifferByCluster) || phase === "failed";
+  const needsOwnSettleTime = present.length > 1 || present.some(mayDifferByCluster) || phase === "failed";
   return {
     present,
     names: new Set(present.map((it) => it.name)),
     isPartial,
     isWritten,
-    isSettled: phase === "ready" || (isConfirmed && mayDiffer && timer.hasPassed(findings.confirmedMs + timing.settleMs)),
+    isSettled:
+      phase === "ready" || (isConfirmed && needsOwnSettleTime && timer.hasPassed(findings.confirmedMs + timing.settleMs)),
     untargeted: listUntargetedBundles(scope),
     stripChildVersions: createChildVersionFilter(present),
     getStage: (it) => scope.stageResolver?.getStage(it.deployment, scope.target) ?? unknownStage,
@@ -71,11 +73,11 @@ function createClusterCounter(
 
 /** The bundles that a cluster has lost without any commit, unless Fleet's commit has since removed them from another cluster. */
 function listUntargetedBundles({ view, memory: { absences, removed, commitMs } }: Scope): ReadonlySet<string> {
-  const isLast = ({ sinceMs, bundleName }: UntargetedBundle) => sinceMs >= commitMs || !removed.bundles.has(bundleName);
+  const isLatestRemoval = ({ sinceMs, bundleName }: UntargetedBundle) => sinceMs >= commitMs || !removed.bundles.has(bundleName);
   // A deleted cluster is soon dropped from `absences`, and the rollout may last longer.
   const clusters = [...removed.clusters.values()];
   const onDeletedClusters = clusters.length > 0 && clusters.every((it) => view.getCluster(it) === null) ? removed.bundles : [];
-  return new Set([...absences.untargeted.filter(isLast).map((it) => it.bundleName), ...onDeletedClusters]);
+  return new Set([...absences.untargeted.filter(isLatestRemoval).map((it) => it.bundleName), ...onDeletedClusters]);
 }
 
 /** A Bundle with an error does not propagate its label to its clusters. */

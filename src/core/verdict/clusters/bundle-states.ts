@@ -33,7 +33,7 @@ export function computeBundleStates(
 ): { readonly states: ReadonlyMap<string, readonly BundleState[]>; readonly wakeAtMs: number } {
   const { view, memory, targets, matchTarget } = partition;
   const timer = new WakeTimer(now);
-  const isSettled = memory.writtenMs !== Infinity && checkCommitConfirmed(memory, view, now).length === 0;
+  const isConfirmed = memory.writtenMs !== Infinity && checkCommitConfirmed(memory, view, now).length === 0;
   const driftCorrected = new Set([...view.bundles.values()].filter((it) => it.correctsDrift).map((it) => it.name));
   const scopes = new Map(targets.map((it): [string, Scope] => [it.target, { view, memory, ...it, modified: "failure" }]));
   const states = new Map(targets.map((it): [string, BundleState[]] => [it.target, []]));
@@ -44,7 +44,7 @@ export function computeBundleStates(
     if (assignment === undefined || scope === undefined) continue;
     const { health, hasMoved, hasWorked } = assignment;
     const isCorrected = driftCorrected.has(deployment.bundleName);
-    const state = computeState({ deployment, assignment, scope }, { isSettled, isCorrected, timer });
+    const state = computeState({ deployment, assignment, scope }, { isConfirmed, isCorrected, timer });
     const message = formatHealthMessage(health);
     states.get(scope.target)?.push({ deployment, state, isNew: hasMoved || hasWorked, hasMoved, message });
   }
@@ -56,7 +56,7 @@ const stateByPhase = { deploying: "open", ready: "deployed", failed: "failed" } 
 /** Drift is not a phase, so it is checked first. Every other state follows from the phase. */
 function computeState(
   { deployment, assignment, scope }: { deployment: BundleDeploymentRecord; assignment: Assignment; scope: Scope },
-  { isSettled, isCorrected, timer }: { isSettled: boolean; isCorrected: boolean; timer: WakeTimer },
+  { isConfirmed, isCorrected, timer }: { isConfirmed: boolean; isCorrected: boolean; timer: WakeTimer },
 ): BundleState["state"] {
   const { timing, memory } = scope;
   const { health, labelledMs } = assignment;
@@ -72,7 +72,7 @@ function computeState(
     hasFailed:
       health.code !== null &&
       computeVerdict({ health, cluster: scope.view.getCluster(deployment), scope, bundleName }, timer).status === "failed",
-    isDeployed: health.code === null && isSettled,
+    isDeployed: health.code === null && isConfirmed,
     hasSettled: () => timer.hasPassed(Math.max(labelledMs, getStableSinceMs(health, timing)) + timing.settleMs),
   });
   return stateByPhase[phase];

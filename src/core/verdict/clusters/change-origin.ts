@@ -14,9 +14,9 @@ export type ChangeOrigin = "own" | "inherited" | "none";
  */
 export function getChangeOrigin(evaluated: readonly EvaluatedDeployment[], scope: Scope): ChangeOrigin {
   const { memory } = scope;
-  // For a target whose clusters have all just joined, everything is new.
-  if (evaluated.some((it) => it.changedBy === memory.key?.commit) || evaluated.every((it) => it.assignment.staged !== "no"))
-    return "own";
+  if (evaluated.some((it) => it.changedBy === memory.key?.commit)) return "own";
+  // Every desired id has changed in this rollout, as for a target whose clusters have all just joined.
+  if (evaluated.every((it) => it.assignment.staged !== "no")) return "own";
   if (evaluated.some((it) => it.verdict.status === "failed" && it.preexistingSinceMs !== Infinity)) return "none";
   return evaluated.some((it) => receivesChange(it, scope)) ? "inherited" : "none";
 }
@@ -31,6 +31,7 @@ export function receivesChange(
 ): boolean {
   if (changedBy === "") return false;
   if (changedBy === memory.key?.commit || maxOffline === 0) return true;
+  // The cluster counts as excluded if it is offline, or has come back only after this commit arrived.
   return verdict.status !== "offline" && (view.getCluster(deployment)?.reconnectedMs ?? 0) < memory.commitMs;
 }
 
@@ -39,7 +40,11 @@ export function receivesChange(
  * commit counts as a change if its failure is new.
  */
 export function adjustForUnappliedCommit(byIds: ChangeOrigin, failure: Failure | null, { memory }: Scope): ChangeOrigin {
+  // The ids need no correction if nothing has failed, if the failure is on a cluster, or if the commit has already run.
   if (failure === null || failure.kind === "cluster" || memory.hasMetRule) return byIds;
-  if (failure.standingSinceMs === undefined || (failure.kind === "bundle" && failure.hasOpenChange === true)) return "own";
-  return failure.kind === "job" && memory.writtenMs === Infinity ? "none" : byIds;
+  const isNewFailure = failure.standingSinceMs === undefined;
+  const hasChangedBrokenBundle = failure.kind === "bundle" && failure.hasOpenChange === true;
+  if (isNewFailure || hasChangedBrokenBundle) return "own";
+  const hasJobWrittenNothing = failure.kind === "job" && memory.writtenMs === Infinity;
+  return hasJobWrittenNothing ? "none" : byIds;
 }

@@ -61,7 +61,8 @@ export function computeVerdict(input: VerdictInput, timer: WakeTimer): Verdict {
   if (isMissingDependency(health)) return evaluateMissingDependency(input, timer);
   const { work, deadline } = reasonCodes[code];
   if (work === "settings") return waiting;
-  if (deadline !== "grace" && deadline !== "cluster") return updatingVerdict;
+  const hasDeadlinePerCluster = deadline === "grace" || deadline === "cluster";
+  if (!hasDeadlinePerCluster) return updatingVerdict;
   return evaluateAgentProblem(input, { isError: deadline === "grace" || hasApplyOrResourceError(health) }, timer);
 }
 
@@ -73,7 +74,7 @@ function evaluateAgentProblem(input: VerdictInput, { isError }: { isError: boole
   const isUnproven = !isError && mayHaveGoneOffline(input);
   if (isOffline(input, { isUnproven }, timer))
     return { ...waiting, status: "offline", showsError: !isUnproven && !health.isReduced };
-  // No object changes when `agentWorkMs` is over (track-responses.ts).
+  // The wait for the agent can end after `agentWorkMs` (track-responses.ts). No object changes then, so a wake time is needed.
   if (code === "AwaitingAgent") timer.wakeAt(health.brokenMs + agentWorkMs);
   if (health.isReduced) return tolerated;
   // This wait needs no wake time, because the agent's next check-in causes a new verdict.
@@ -103,7 +104,8 @@ function hasApplyOrResourceError({ code, errorMs, isResourceError }: ObjectHealt
  */
 function mayHaveGoneOffline({ health, cluster, scope }: VerdictInput): boolean {
   const { code, hasRelapsed, brokenMs, isEstablished, outage } = health;
-  if ((code === "NotReady" && hasRelapsed) || getProvenCheckinMs(cluster) >= brokenMs) return false;
+  const isCrashLoop = code === "NotReady" && hasRelapsed;
+  if (isCrashLoop || getProvenCheckinMs(cluster) >= brokenMs) return false;
   const isOutage = code === "NotReady" && isEstablished && outage.isOn;
   return !isOutage || cluster === null || scope.maxOffline !== undefined || scope.mayBeOffline?.(cluster) === true;
 }
@@ -163,6 +165,7 @@ function getWorkDeadlineMs(health: ObjectHealth, cluster: ClusterRecord | null, 
 function isOffline({ cluster, scope }: VerdictInput, { isUnproven }: { isUnproven: boolean }, timer: WakeTimer): boolean {
   if (cluster === null || cluster.deleting === true) return true;
   const isOnlyForDisplay = isUnproven && scope.maxOffline === undefined;
-  if (cluster.lastSeenMs === 0) return !isOnlyForDisplay || timer.hasPassed(cluster.creationMs + offlineMinMs);
+  const hasNeverCheckedIn = cluster.lastSeenMs === 0;
+  if (hasNeverCheckedIn) return !isOnlyForDisplay || timer.hasPassed(cluster.creationMs + offlineMinMs);
   return timer.hasPassed(cluster.lastSeenMs + (isOnlyForDisplay ? getMissedCheckinsMs(cluster) : getOfflineAfterMs(cluster)));
 }

@@ -46,7 +46,7 @@ function findWorstByCluster(evaluated: readonly ClusterEvaluation[], failing: Re
     const worst = clusters.get(it.clusterId);
     if (worst === undefined || severity[getStatus(it)] > severity[getStatus(worst)]) clusters.set(it.clusterId, it);
   }
-  // See `ClusterEvaluation.clusterId`.
+  // The id "" names no cluster, so it is not counted.
   clusters.delete("");
   return { clusters, getStatus };
 }

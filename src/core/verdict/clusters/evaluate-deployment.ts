@@ -117,11 +117,14 @@ function findResponsibleCommit(scope: Scope, assignment: Assignment, bundleName:
   const { memory } = scope;
   const { health, changedBy, staged } = assignment;
   const hasCarriedError = changedBy === memory.key?.commit && staged === "no" && health.errorMs < memory.commitMs;
-  if (!hasOutdatedIds(assignment) && health.code !== "DependencyWait" && !hasCarriedError) return changedBy;
+  const mayBundleShowMore = hasOutdatedIds(assignment) || health.code === "DependencyWait" || hasCarriedError;
+  if (!mayBundleShowMore) return changedBy;
   const bundle = getBundleAssignment(scope, bundleName);
   if (hasOutdatedIds(assignment)) return bundle?.changedBy ?? "";
   if (health.code === "DependencyWait") return bundle?.changedBy || changedBy;
-  return bundle === undefined || bundle.staged === "no" ? changedBy : "";
+  // Only the carried error is left.
+  const hasBundleChanged = bundle !== undefined && bundle.staged !== "no";
+  return hasBundleChanged ? "" : changedBy;
 }
 
 /** True if Fleet delays the change for this cluster, or may do so. */

@@ -14,10 +14,11 @@ export function excludeOffline(
   const { maxOffline = 0, memory } = scope;
   if (counts.offline === 0 || counts.offline > getAllowedOffline(maxOffline, counts.total) || counts.offline === counts.total)
     return evaluated;
+  // An offline cluster is not excluded for a bundle that had failed there, or was about to fail.
   const kept = evaluated.filter(({ reason, verdict }) => reason?.code !== "Offline" || verdict.showsError);
   // A change that is meant only for offline clusters has run nowhere, so the outcome must wait for these clusters.
-  const isOwn = (it: EvaluatedDeployment) => it.changedBy === memory.key?.commit;
-  return evaluated.some(isOwn) && !kept.some(isOwn) ? evaluated : kept;
+  const isChangedByCommit = (it: EvaluatedDeployment) => it.changedBy === memory.key?.commit;
+  return evaluated.some(isChangedByCommit) && !kept.some(isChangedByCommit) ? evaluated : kept;
 }
 
 /** How many of `total` clusters may be offline. */

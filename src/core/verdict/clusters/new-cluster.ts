@@ -14,8 +14,9 @@ export function getStartingSinceMs(
   { hasRun, hasEverRun, health, earlier }: Assignment,
   { cluster, gitRepo }: { readonly cluster: ClusterRecord | null; readonly gitRepo: GitRepoRecord },
 ): number {
-  if (cluster === null || hasRun || hasEverRun || health.code === null || cluster.creationMs <= gitRepo.creationMs)
-    return Infinity;
+  const hasStarted = hasRun || hasEverRun || health.code === null;
+  const hasJoinedLater = cluster !== null && cluster.creationMs > gitRepo.creationMs;
+  if (hasStarted || !hasJoinedLater) return Infinity;
   const sinceMs = Math.min(earlier?.sinceMs ?? Infinity, health.brokenMs);
   return sinceMs < cluster.creationMs + newForMs ? sinceMs : Infinity;
 }

@@ -67,6 +67,7 @@ export function summarizeClusters(
     const counts = countClusters([...absent, ...all], new Set(failing));
     const evaluated = excludeOffline(all, counts, scope);
     const presentOkMs = Math.max(movedMs, getAllOkSinceMs(evaluated), getAllOkSinceMs(unmatched));
+    // The target does not wait for missing BundleDeployments that can only belong to other targets.
     const isElsewhere = all.length > 0 && missingDeployments.areElsewhere(scope.target, { isRunning: presentOkMs !== Infinity });
     const missing = isElsewhere ? [] : absent.slice(0, 1);
     const tally: ClusterTally = {
@@ -115,7 +116,8 @@ function evaluateByScope(
       const subject = { deployment, assignment, scope: group.scope };
       group.evaluated.push(cache?.evaluate(index, subject, group.timer) ?? evaluateDeployment(subject, group.timer));
     }
-    if (match.movedMs === -Infinity) continue;
+    const hasClusterMoved = match.movedMs !== -Infinity;
+    if (!hasClusterMoved) continue;
     for (const it of [group, byTarget.get(match.from)]) if (it !== undefined) it.movedMs = Math.max(it.movedMs, match.movedMs);
   }
   return { byScope, unmatched };

@@ -31,6 +31,7 @@ export function assignBlame(
   // A problem that has outlasted the new work is pre-existing if another commit caused it, or none did and it predates this commit.
   if (earlier !== null && earlier.commit !== key?.commit && (earlier.commit !== noCauseCommit || earlier.sinceMs < commitMs))
     return { preexistingSinceMs: earlier.sinceMs, causeCommit: earlier.commit };
+  // The commit is blamed if it has changed the object, or if the problem began after the commit arrived.
   if (changedBy === key?.commit || sinceMs >= commitMs) return currentCommitBlame;
   return { preexistingSinceMs: sinceMs, causeCommit: changedBy || findEarlierCauseCommit(assignment, key?.commit) };
 }

@@ -15,7 +15,10 @@ export interface CausedFailure {
   readonly holdsChangeBack?: never;
 }
 
-/** The rollout's commit is not blamed. The problem is older and the commit did not fix it, or else the commit changed nothing. */
+/**
+ * The rollout's commit is not blamed. Either the problem is older and the commit did not fix it, or the problem began later
+ * (`beganLater`) and the commit changed nothing.
+ */
 export interface PreexistingFailure {
   /** When the oldest problem began. Only this state has the field, so code tests it to recognize a pre-existing failure. */
   readonly standingSinceMs: number;
@@ -39,7 +42,8 @@ export interface AdoptedFailure extends Partial<Omit<PreexistingFailure, "standi
 }
 
 /**
- * Whether the failure is only drift. A verdict gives one of the first two. `Drifted` needs a stream's record of what ran before.
+ * Whether the only problem is that live resources differ from the commit. A verdict gives one of the first two. `Drifted` needs a
+ * stream's record of what ran before.
  */
 export type DriftState = OtherFailure | OnlyModified | Drifted;
 

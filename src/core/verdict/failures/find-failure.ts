@@ -48,6 +48,10 @@ function findJobFailure(scope: Scope, { rolloutReasons }: ScopeFindings, timer: 
   return buildJobFailure(scope, failed);
 }
 
+/**
+ * Combines the failing clusters into one failure; null if there are none. The clusters whose problem began with or after the
+ * commit come first. The kind is "deadline" if those clusters (or all, if there are none) are only overdue, and show no error.
+ */
 export function findClusterFailure(scope: Scope, tally: Pick<ClusterTally, "failing" | "evaluated" | "change">): Failure | null {
   const failing = tally.failing.toSorted((one, other) => getRank(one) - getRank(other));
   const caused = failing.filter((it) => it.preexistingSinceMs === Infinity);
@@ -63,6 +67,7 @@ export function findClusterFailure(scope: Scope, tally: Pick<ClusterTally, "fail
     .map(({ cluster, deployment, assignment: { health }, reason, preexistingSinceMs }) => ({
       cluster,
       bundle: deployment.bundleName,
+      // The reason "ClusterCommit" only states that the label is missing, so the agent's own message is used instead.
       message: formatHealthMessage({
         ...health,
         message: reason === null || reason.code === "ClusterCommit" ? health.message : reason.message,

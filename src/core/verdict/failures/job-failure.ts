@@ -11,7 +11,8 @@ import { isCloneError } from "../../fleet/errors/job-error.ts";
  * or `branch`, Fleet names the failing Job after the commit that runs (fleet-facts §1.5). That commit is not the cause.
  */
 export function isRepoUnreadable({ view: { gitRepo, bundles }, memory }: GitRepoToEvaluate): boolean {
-  if (gitRepo.gitPolling?.status !== "False" && !isCloneError(memory.job.message)) return false;
+  const hasReadError = gitRepo.gitPolling?.status === "False" || isCloneError(memory.job.message);
+  if (!hasReadError) return false;
   return bundles.size > 0 && [...bundles.values()].every((it) => it.commit === memory.key?.commit);
 }
 
@@ -46,6 +47,7 @@ export function buildJobFailure({ memory }: GitRepoToEvaluate, reasons: readonly
 export function getNextFailedJob(memory: RolloutMemory): RolloutMemory["failedJob"] {
   const { job, key, waits, startedMs } = memory;
   if (key === null) return null;
+  // An attempt that was replaced before Fleet applied it does not show whether the earlier failure is over.
   if (job.outcome !== "failed") return memory.firstAppliedMs === Infinity ? memory.failedJob : null;
   const own = { commit: key.commit, cause: hashJobError(job.message), sinceMs: waits.get("JobFailed") ?? startedMs };
   return findSameEarlierFailure(memory) ?? own;

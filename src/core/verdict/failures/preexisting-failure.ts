@@ -20,16 +20,17 @@ export function deferPreexistingFailure(
 ): { readonly failure: Failure | null; readonly isConfirming: boolean } {
   const { memory, timing } = scope;
   const broken = listBundlesWithError(findings);
-  // A Bundle with an error does not propagate its label to its clusters.
-  const own = tally.evaluated.filter((it) =>
+  // The BundleDeployments that the commit has changed, or may still change because they do not have its label yet. A Bundle with
+  // an error does not propagate its label, so its clusters are not waited for.
+  const changed = tally.evaluated.filter((it) =>
     hasCommitLabel(it) ? it.changedBy === memory.key?.commit : !broken.has(it.deployment.bundleName),
   );
   const failed = new Set(tally.failing.map((it) => it.deployment.bundleName));
-  const mayRun = own.filter((it) => !isHeldBackBy(it, failed));
+  const mayRun = changed.filter((it) => !isHeldBackBy(it, failed));
   // Behind a failed partition, clusters may never get a BundleDeployment.
   const awaitsMissing = tally.missing !== undefined && tally.missing.waitsFor?.on !== "failure" && tally.change === "own";
   const isPropagated = !awaitsMissing && findings.rolloutReasons.every(({ code }) => code === "BundleError");
-  const isChangeBlocked = mayRun.length < own.length;
+  const isChangeBlocked = mayRun.length < changed.length;
   const isAnyHeldBack = isChangeBlocked || [...failed].some((it) => memory.bundlesByName.get(it)?.heldBack);
   const pending = isAnyHeldBack ? listPendingWork(scope, { tally, failed }) : [];
   const ownOkMs = Math.max(getAllOkSinceMs(mayRun), getAllOkSinceMs(pending), findings.ownBundlesOkMs);
@@ -63,14 +64,19 @@ function isHeldBackBy({ waitsFor, deployment }: EvaluatedDeployment, failedBundl
  * Decides whether a problem that began after the commit arrived is blamed on the commit. A commit that changed nothing is not
  * blamed. A commit that changed anything is blamed, because one bundle can break another, and so is a commit that brings an
  * earlier change which has not run yet. Drift stays a `CausedFailure`, because messages have separate texts for it.
+ * The result `{}` is a `CausedFailure`: the commit is blamed.
  */
 export function blameLaterFailure(
   { failing, evaluated, change }: Pick<ClusterTally, "failing" | "evaluated" | "change">,
   memory: RolloutMemory,
 ): CausedFailure | PreexistingFailure {
-  if (change !== "none" || evaluated.some((it) => it.labelledMs === Infinity)) return {};
+  // A cluster without the commit's label does not show yet whether the commit changes it.
+  const mayHaveChange = change !== "none" || !evaluated.every(hasCommitLabel);
+  if (mayHaveChange) return {};
   const later = failing.filter((it) => it.preexistingSinceMs === Infinity);
-  if (later.some((it) => it.changedBy !== "") || later.every((it) => it.assignment.health.code === "Modified")) return {};
+  const bringsEarlierChange = later.some((it) => it.changedBy !== "");
+  const isOnlyDrift = later.every((it) => it.assignment.health.code === "Modified");
+  if (bringsEarlierChange || isOnlyDrift) return {};
   return summarizePreexisting(
     failing.map((it) => (it.preexistingSinceMs === Infinity ? { ...it, ...getLaterBlame(it, memory) } : it)),
     memory,

@@ -44,6 +44,8 @@ export function checkCommitConfirmed(memory: RolloutMemory, { gitRepo }: GitRepo
 /** If a Job was missed (a restart, a watch gap), a later poll and the labels of all bundles count as proof (fleet-facts §1.3). */
 function isAppliedWithoutJob(memory: RolloutMemory, { gitRepo, bundles }: GitRepoView, now: number): boolean {
   if (now < memory.startedMs + limits.watchLagMs || bundles.size === 0) return false;
-  if (!isPollingOffOrSlow(gitRepo) && memory.polls.newestMs <= memory.job.missedPollMs) return false;
+  const awaitsPoll = !isPollingOffOrSlow(gitRepo) && memory.polls.newestMs <= memory.job.missedPollMs;
+  if (awaitsPoll) return false;
+  // An object of a HelmOp may name no commit, and a tombstone stands for a deleted Bundle. Neither contradicts the commit.
   return [...bundles.values()].every((it) => it.commit === null || it.commit === memory.key?.commit || it.isTombstone === true);
 }

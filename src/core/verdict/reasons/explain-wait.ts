@@ -18,7 +18,8 @@ export function explainWait(reason: Reason, waiting: WaitingDeployment, timer: W
   const statefulSet = findBlockedStatefulSet(reason, waiting);
   if (statefulSet !== undefined)
     return { ...reason, code: "NotReady", message: `${statefulSet}: a broken Pod may be blocking the update; delete the Pod` };
-  // A wait that no user configured has no deadline only while the agent has not checked in (compute-verdict.ts).
+  // A wait has no deadline in three cases (compute-verdict.ts): a user configured it, the problem is tolerated, or the agent has
+  // not checked in. The last case is found by excluding the other two.
   const { isDeadlineExempt, isTolerated = false } = waiting.verdict;
   const awaitsCheckin =
     isDeadlineExempt && !isTolerated && reasonCodes[waiting.assignment.health.code ?? reason.code].work !== "settings";
@@ -42,6 +43,7 @@ const brokenBeforeMs = 60_000;
 function findBlockedStatefulSet({ code, message }: Reason, { deployment, assignment }: WaitingDeployment): string | undefined {
   if (code !== "AwaitingAgent" && code !== "NotReady") return undefined;
   const isChangeApplied = assignment.staged !== "no" && deployment.appliedDeploymentId === deployment.deploymentId;
-  if (!isChangeApplied || deployment.reportedMs + brokenBeforeMs > assignment.health.brokenMs) return undefined;
+  const isReportRecent = deployment.reportedMs + brokenBeforeMs > assignment.health.brokenMs;
+  if (!isChangeApplied || isReportRecent) return undefined;
   return /^(StatefulSet \S+): (?:Ready|Replicas): \d+\/\d+$/.exec(message)?.[1];
 }

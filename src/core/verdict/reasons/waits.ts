@@ -35,6 +35,7 @@ export function findRolloutBlockers(scopes: readonly ScopeDeployments[]): Rollou
       const { bundleName } = deployment;
       const { clusters = [], current = [] } = scope.memory.bundlesByName.get(bundleName)?.heldBack ?? {};
       const isBehindStop = [clusters, current].some((it) => it.includes(getClusterKey(deployment)));
+      // A failure that may have caused the stop is preferred to a failure behind the stop.
       if (!isBehindStop || !failures.has(bundleName)) failures.set(bundleName, { target: scope.target, cluster, isBehindStop });
     }
   }
@@ -61,10 +62,13 @@ export function addWaits(
     const partition = memory.bundlesByName.get(bundle)?.heldBack?.partition;
     return partition === undefined || isStaged ? message : formatPartitionWait(partition);
   };
-  const otherwise = isDeadlineExempt ? "excused" : "fleet";
+  const waitWithoutFailure = isDeadlineExempt ? "excused" : "fleet";
   return evaluated.map((it) => {
     if (!isHeldBack(it.reason)) return it;
-    return { ...it, waitsFor: { on: failures.has(it.reason.bundle) ? "failure" : otherwise, message: describeWait(it.reason) } };
+    return {
+      ...it,
+      waitsFor: { on: failures.has(it.reason.bundle) ? "failure" : waitWithoutFailure, message: describeWait(it.reason) },
+    };
   });
 }
 
@@ -75,8 +79,8 @@ export function getMissingClusterWait(
 ): ClusterWait {
   const [failed] = bundles.flatMap((it) => failures.get(it) ?? []);
   if (failed !== undefined) return { on: "failure", message: formatFailureWait(failed, target) };
-  const mayLast = failures.size > 0 || (isDeadlineExempt && partition !== undefined);
-  return { on: mayLast ? "excused" : "fleet", message: partition === undefined ? "" : formatPartitionWait(partition) };
+  const mayTakeAnyTime = failures.size > 0 || (isDeadlineExempt && partition !== undefined);
+  return { on: mayTakeAnyTime ? "excused" : "fleet", message: partition === undefined ? "" : formatPartitionWait(partition) };
 }
 
 /** For a held-back or missing cluster, the message describes what the cluster waits for. */

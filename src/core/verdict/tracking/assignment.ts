@@ -136,12 +136,14 @@ export function updateAssignmentIds(
     if (isCurrent && !isReverted) assignment.staged = assignment.labelledMs === Infinity ? "withLabel" : "later";
   }
   if (isNewWork) {
+    // If the agent gets another id than the desired one, that id is attributed to the commit of the previously staged change.
     assignment.givenBy = ids.givenId === ids.desiredId ? assignment.changedBy : stagedBy;
     assignment.givenOrder = now;
   }
   const isProgress = isNewWork && !assignment.hasMoved;
   if (isProgress) {
     resetFirstOk(assignment.health);
+    // The first id of a new object replaces no other id, so it does not count as a move.
     assignment.hasMoved = assignment.givenId !== null;
   }
   Object.assign(assignment, ids);
@@ -158,6 +160,7 @@ export function recordHealthyRun(assignment: MutableAssignment, now: number): vo
   if (now - assignment.health.okOrModifiedMs < limits.steadyMinMs) return;
   assignment.hasRun = true;
   assignment.hasEverRun = true;
+  // Modified resources have run, but they are still a symptom.
   if (assignment.health.code === "Modified") return;
   assignment.symptom = null;
   assignment.earlier = null;
@@ -227,12 +230,14 @@ export function carryOverAssignment(
   const { changedBy, hasRun, health } = assignment;
   // The watch of BundleDeployments can be ahead of the watch of GitRepos.
   const isAhead = changedBy === to && to !== from;
+  const hasChangeRun = hasRun || health.okOrModifiedMs !== Infinity;
   const isFromEarlierAttempt = isRepeat && assignment.staged === "no";
+  // A change of `from` may belong to `to` if its Job is unconfirmed. Any other change does if no rollout has counted it.
   const mayBelongToNext = changedBy === from ? !isConfirmed && !isFromEarlierAttempt : isUnseen;
   if (mayBelongToNext) {
     if (changedBy !== "" && assignment.givenBy === changedBy) assignment.givenBy = to;
     assignment.changedBy = to;
-  } else if (changedBy !== to && (hasRun || health.okOrModifiedMs !== Infinity)) assignment.changedBy = "";
+  } else if (changedBy !== to && hasChangeRun) assignment.changedBy = "";
   if (mayBelongToNext && to === from) assignment.staged = "unconfirmed";
   else assignment.staged = isAhead && !hasRun ? "withLabel" : "no";
   assignment.labelledMs = Infinity;

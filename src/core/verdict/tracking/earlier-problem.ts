@@ -65,6 +65,7 @@ interface ProblemState {
 /** The earlier problem of an object that is about to get new work. `commit` gave it the work that it has had until now. */
 export function captureEarlierProblem(state: ProblemState, commit: string, now: number): EarlierProblem | null {
   const { health, hasRun, symptom, earlier } = state;
+  // The recorded problem stays if the object has reported nothing since, or still reports the same problem.
   if (symptom === null || getRemainingProblem(state) !== null) return earlier;
   const sinceMs = Math.min(health.errorMs === Infinity ? health.brokenMs : health.errorMs, now);
   const isError = health.errorMs !== Infinity || health.code === "NotInstalled";

@@ -7,7 +7,7 @@ import type { Timing } from "../timing.ts";
 
 /** A relapse counts as a failure only after it has lasted this long: a short outage is not a crash loop. */
 const relapseMinMs = 60_000;
-/** Work that has run for this long is no longer being rolled out. */
+/** Work (a deployment id that the agent was given) that has run for this long is no longer being rolled out. */
 const establishedMs = 60_000;
 
 /**
@@ -22,6 +22,8 @@ const establishedMs = 60_000;
  *   time does not count for a later outage.
  * - `errorMs`: the time when applying began to fail. The agent's retries hide the error briefly and do not reset this time;
  *   success, a wait for a dependency and new work do.
+ *
+ * `unhealthyMs` and `longestErrorMs` are durations. Every other field that ends in `Ms` is a point in time.
  */
 export type ObjectHealth = Readonly<MutableHealth>;
 
@@ -128,12 +130,14 @@ export function markEstablished(health: MutableHealth): void {
   health.isEstablished = true;
 }
 
-/** Continues the deadlines of an earlier process, for the problems that still show. */
+/** Continues the deadlines of an earlier process, for the problems that still show. Call this after `updateHealth`. */
 export function resumeDeadlines(health: MutableHealth, stored: StoredHealth): void {
   health.unhealthyMs = stored.unhealthyMs;
   health.hasRelapsed = stored.unhealthyMs > 0;
   health.hasBeenOk ||= health.hasRelapsed;
-  if (health.code === null || (stored.wasOnlyModified === true && health.okOrModifiedMs === Infinity)) return;
+  // Resources that were only modified have another problem now. That problem gets a new deadline, as in `updateBrokenSince`.
+  const hasNewProblem = stored.wasOnlyModified === true && health.okOrModifiedMs === Infinity;
+  if (health.code === null || hasNewProblem) return;
   health.brokenMs = Math.min(health.brokenMs, stored.brokenMs);
   health.codeMs = Math.min(health.codeMs, stored.codeMs);
   if (health.missingResource.isOn) health.missingResource = { isOn: true, sinceMs: health.codeMs };
@@ -155,17 +159,25 @@ export interface HealthObservation {
   readonly hasReconnected: boolean;
 }
 
-/** Applies an observation. Afterwards `okMs` is finite if `code` is null, and otherwise `brokenMs` is. */
+/**
+ * Applies an observation. Afterwards `okMs` is finite if `code` is null, and otherwise `brokenMs` is. The order of the steps
+ * matters, because the first steps read fields that the later steps overwrite.
+ */
 export function updateHealth(health: MutableHealth, observation: HealthObservation, now: number): void {
   const { code = null, message = "" } = observation.violation ?? {};
   if (observation.hasReconnected) health.brokenMs = Infinity;
   if (observation.isNewWork) Object.assign(health, initialValues);
   health.isEstablished ||= now - health.servingMs >= establishedMs;
   const isReduced = code === "NotReady" && observation.resources?.isHalfAvailable === true && health.isEstablished;
-  if (code === "NotReady" && !isReduced && health.servingMs !== Infinity) updateRelapse(health, now);
+
+  // Step 1: change the code. `okMs`, `okOrModifiedMs`, `servingMs` and `isResourceError` still describe the previous observation.
+  const hasJustGoneDown = code === "NotReady" && !isReduced && health.servingMs !== Infinity;
+  if (hasJustGoneDown) updateRelapse(health, now);
   updateCode(health, { code, isReduced }, now);
   if (code === null) health.hasBeenOk = true;
   else updateBrokenSince(health, observation, now);
+
+  // Step 2: overwrite the remaining fields. The helpers read the new `code`, `isReduced` and `message`.
   health.message = message;
   updateResources(health, observation, now);
   health.okMs = code === null ? Math.min(health.okMs, now) : Infinity;
@@ -174,9 +186,13 @@ export function updateHealth(health: MutableHealth, observation: HealthObservati
   updateError(health, observation, now);
 }
 
-/** Modified and reduced resources still serve, so their time does not count for the deadline of another problem. */
+/**
+ * Restarts `brokenMs` if the object's state has just got worse, and the better state had lasted for `limits.steadyMinMs`.
+ * From best to worst, the states are ok, modified, reduced and down. So time as modified or reduced does not count for an outage.
+ * `health.isReduced` must already be new, and the three times that are read here must still be those of the previous observation.
+ */
 function updateBrokenSince(health: MutableHealth, { isOkOrModified }: HealthObservation, now: number): void {
-  // The states from best to worst are ok, modified, reduced and down. This is since when the object was in a better one than now.
+  // When the better state began; Infinity if the previous observation was no better than this one.
   let healthierSinceMs = health.servingMs;
   if (isOkOrModified) healthierSinceMs = health.okMs;
   else if (health.isReduced) healthierSinceMs = health.okOrModifiedMs;
@@ -192,9 +208,10 @@ function updateResources(health: MutableHealth, { resources }: HealthObservation
 }
 
 function updateCode(health: MutableHealth, next: Pick<MutableHealth, "code" | "isReduced">, now: number): void {
-  const isNewWork = health.codeMs === Infinity;
-  if (!isNewWork && health.code === next.code && health.isReduced === next.isReduced) return;
-  if (!isNewWork) endCode(health, now);
+  // `codeMs` is Infinity for a new object and after new work (`initialValues`). No earlier code has to be ended then.
+  const hasEarlierCode = health.codeMs !== Infinity;
+  if (hasEarlierCode && health.code === next.code && health.isReduced === next.isReduced) return;
+  if (hasEarlierCode) endCode(health, now);
   health.code = next.code;
   health.isReduced = next.isReduced;
   health.codeMs = now;
@@ -204,11 +221,14 @@ function updateCode(health: MutableHealth, next: Pick<MutableHealth, "code" | "i
 function endCode(health: MutableHealth, now: number): void {
   const { code, codeMs, hasBeenOk, isReduced } = health;
   if (code !== null && reasonCodes[code].deadline === "suspended") health.brokenMs = Infinity;
-  if (code !== "NotReady" || !hasBeenOk || isReduced) return;
+  // Only an outage of resources that have been ready can be part of a crash loop. A slow first start cannot.
+  const wasOutage = code === "NotReady" && hasBeenOk && !isReduced;
+  if (!wasOutage) return;
   health.unhealthyMs += now - codeMs;
   if (health.isResourceError) health.longestErrorMs = Math.max(health.longestErrorMs, now - codeMs);
 }
 
+/** Decides whether an outage that begins now continues a crash loop. If it does not, the earlier outages no longer count. */
 function updateRelapse(health: MutableHealth, now: number): void {
   health.hasRelapsed =
     health.unhealthyMs > 0 && now - health.servingMs < Math.max(limits.steadyMinMs, getRelapseWindowMs(health));
@@ -221,9 +241,9 @@ export function getRelapseWindowMs({ unhealthyMs }: ObjectHealth): number {
 }
 
 /**
- * The time from which the health counts as stable. After relapses that amount to a failure the object must first stay ok for as
- * long, or each round of a crash loop would be reported as a recovery. `sinceMs` is `okMs`, or `getRunningSinceMs` if modified
- * resources do not count.
+ * The time from which the health counts as stable. After relapses that amount to a failure, the object must first stay ok for
+ * `notReadyDeadlineMs` (at most `limits.steadyMaxMs`). Otherwise each round of a crash loop would be reported as a recovery.
+ * `sinceMs` is `okMs`, or `getRunningSinceMs` if modified resources do not count.
  */
 export function getStableSinceMs(health: ObjectHealth, timing: Omit<Timing, "maxHoldMs">, sinceMs = health.okMs): number {
   const { unhealthyMs, longestErrorMs, hasRelapsed } = health;
@@ -258,8 +278,8 @@ function updateError(health: MutableHealth, { isPermanent }: HealthObservation, 
  */
 export function formatHealthMessage({ code, message, errorMessage, brokenMs, isResourceError }: ObjectHealth): string {
   if (errorMessage !== "") return errorMessage;
-  const isProgress = code === "NotReady" && !isResourceError && message !== "" && Number.isFinite(brokenMs);
-  return isProgress
+  const showsOnlyProgress = code === "NotReady" && !isResourceError && message !== "" && Number.isFinite(brokenMs);
+  return showsOnlyProgress
     ? serializeCause({ notReady: { since: new Date(brokenMs).toISOString().slice(11, 16) }, text: message })
     : message;
 }

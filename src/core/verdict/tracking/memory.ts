@@ -131,6 +131,8 @@ export function beginAttempt(
   const from = memory.key?.commit ?? "";
   const transition = { from, to: next.key.commit, isConfirmed, isRepeat: memory.commitMs < memory.startedMs };
   for (const it of [...memory.bundles.values(), ...memory.deployments.values()]) {
+    // Just after a restart, the stored keys show which ids a rollout has counted. Otherwise, uncounted ids are those that came
+    // with another commit's label after the rollout was complete.
     const isFromLaterCommit = memory.hasMetRule && it.labelledMs === Infinity && it.changedBy !== "";
     carryOverAssignment(it, { ...transition, isUnseen: assignments.size > 0 ? !assignments.has(it.key) : isFromLaterCommit });
   }
@@ -169,7 +171,8 @@ export function trackRejectedCommit(
   now: number,
 ): void {
   const isRejected = accepted?.status === "False" && pollingCommit !== "" && pollingCommit !== commit;
-  const sinceMs = memory.key?.commit === pollingCommit ? now - limits.rejectedMs : now;
+  const isKnownRejection = memory.key?.commit === pollingCommit;
+  const sinceMs = isKnownRejection ? now - limits.rejectedMs : now;
   if (!isRejected) memory.rejected = null;
   else if (memory.rejected?.commit !== pollingCommit) memory.rejected = { commit: pollingCommit, sinceMs };
 }

@@ -13,8 +13,10 @@ export function getLastAppliedCommit(
   const { key, job, firstAppliedMs, deployments, previous, trackedMs } = memory;
   let sinceMs = -Infinity;
   for (const { labelledMs } of deployments.values()) sinceMs = Math.max(sinceMs, labelledMs);
+  // The time is finite if there are BundleDeployments, and all of them have the commit's label.
   const isLabelled = Number.isFinite(sinceMs);
-  if (key === null || job.outcome === "failed" || (firstAppliedMs === Infinity && !isLabelled)) return previous;
+  const wasApplied = job.outcome !== "failed" && (firstAppliedMs !== Infinity || isLabelled);
+  if (key === null || !wasApplied) return previous;
   return { commit: key.commit, sinceMs: isLabelled ? sinceMs : trackedMs, ...(!isConfirmed && { isUnconfirmed: true }) };
 }
 
@@ -24,7 +26,9 @@ export function getLastAppliedCommit(
  */
 export function findStillRunningCommit({ view, memory, timing }: Scope, timer: WakeTimer): PreviousCommit | undefined {
   const { previous, key, rule, removed, hasAllDeployments } = memory;
-  if (previous === null || previous.commit === key?.commit || removed.bundles.size > 0 || !hasAllDeployments) return undefined;
+  if (previous === null || previous.commit === key?.commit) return undefined;
+  // The previous commit does not run as a whole if a bundle was removed, or a BundleDeployment is missing.
+  if (removed.bundles.size > 0 || !hasAllDeployments) return undefined;
   const { commit } = previous;
   const getOkMs = (assignment: Assignment | undefined) => assignment?.health.okMs ?? Infinity;
   let { sinceMs } = previous;

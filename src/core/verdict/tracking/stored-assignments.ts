@@ -81,6 +81,7 @@ export function serializeAssignments(memory: RolloutMemory, timer: WakeTimer): S
     const existing = rows.get(group);
     if (existing !== undefined) return existing;
     const numbers = [...(problem?.numbers ?? [staged])];
+    // `formatRows` sorts by this time, so rows without a problem come last, and are the first to be dropped.
     const brokenMs = problem === undefined ? Number.MAX_VALUE : (numbers[brokenMsIndex] ?? 0);
     const row: Row = { keys: [], brokenMs, commit, numbers, suffix: suffix.text };
     rows.set(group, row);
@@ -170,6 +171,7 @@ function parseNumbers(fields: readonly string[]): readonly number[] {
 /** A short wait is not stored: every rollout has some, and each costs a write. */
 function hasProblemToStore({ health, earlier }: Assignment, timer: WakeTimer): boolean {
   const { code, brokenMs, errorMs, permanentMs, hasRelapsed, okMs } = health;
+  // An earlier problem, and a crash loop, are stored until the object has been healthy for long enough to end them.
   if (earlier !== null && !timer.hasPassed(health.okOrModifiedMs + limits.steadyMinMs)) return true;
   if (code === null) return hasRelapsed && !timer.hasPassed(okMs + limits.steadyMaxMs);
   const showsError = code === "AwaitingAgent" || code === "NotInstalled" || errorMs !== Infinity || permanentMs !== Infinity;
@@ -201,6 +203,7 @@ export function restoreAssignments({ commits, rows }: StoredAssignments, started
       staged: stagedValues[staged] ?? "no",
       hasRun: hasRun === 1,
       givenBy: commits[given] ?? "",
+      // Only the first `causesMax` commits can be in order (`listNewestCauses`). Any other commit counts as older.
       givenOrder: given < causesMax ? given : -1,
       earlier: restoreEarlierProblem(earlier, commits, startedMs),
       problem: restoreHealth(health, startedMs),

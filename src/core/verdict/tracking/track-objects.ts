@@ -35,12 +35,14 @@ interface TrackingContext {
 /** Tracks the Bundles and BundleDeployments added, changed or deleted since the last call, or all if the rollout is new. */
 export function trackObjects(context: TrackingContext): void {
   const { memory, view, now } = context;
+  // null means that the changes are not known, so all objects are read.
   const changed = memory.version === -1 ? null : view.changes.getChangesSince(memory.version);
   if (changed?.size === 0 && memory.awaitingAgent.size === 0) return;
   const all = [memory.bundles, memory.deployments, view.bundles, view.bundleDeployments];
   const uids = new Set(
     changed === null ? all.flatMap((it) => [...it.keys()]) : [...changed, ...listNewlyCheckedIn(memory, view)],
   );
+  // Bundles are tracked before BundleDeployments, because `trackDeployment` reads `memory.bundlesByName`.
   for (const uid of uids) trackDeletion(context, uid);
   for (const uid of uids) {
     const bundle = view.bundles.get(uid);
@@ -137,6 +139,8 @@ function trackDeployment(context: TrackingContext, deployment: BundleDeploymentR
     resources: deployment,
   };
   if (observeAssignment(assignment, observation, now) && !isFirst) recordProgress(memory, now);
+  // After a restart, deadlines continue from the stored times, or else from the agent's report. An agent that has just
+  // reconnected does not continue the stored times, because its deadline starts now.
   if (problem !== undefined && !hasReconnected) resumeDeadlines(health, problem);
   else if (isFirst && isReported && reportedMs >= memory.startedMs) resumeDeadlines(health, newHealthSince(reportedMs));
 }
@@ -207,7 +211,8 @@ function updateAssignment(
   const changedBy = findChangingCommit(memory, assignment, label);
   if (isFirst) {
     const { assignments, legacyProblems } = memory.restored;
-    // An object that an earlier process did not store has changed since. Without such a process, the object may be of any age.
+    // If an earlier process stored assignments but not this one, the object has changed since then. If nothing was stored, the
+    // object may be of any age, so no commit is known to have brought its id.
     const given = assignments.size > 0 && desiredId === givenId ? { givenBy: changedBy, givenOrder: now } : {};
     const { problem, ...restored } = assignments.get(ids.key) ?? {
       changedBy,

@@ -35,6 +35,7 @@ export function trackPolls(
   polls.newestMs = Math.max(polls.newestMs, lastPollingMs);
   polls.pollingCommit = pollingCommit;
   if (isNew || !hasPolled) return false;
+  // `pollingCommit` is "" on Fleet 0.13, where every later poll counts.
   if (pollingCommit === "" || pollingCommit === commit) polls.laterCount += 1;
   return isShown;
 }

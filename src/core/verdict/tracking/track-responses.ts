@@ -21,6 +21,7 @@ export function trackAgentResponse(
 ): ResponseState {
   const { awaitingAgent } = memory;
   if (isGiven && !hasReported) awaitingAgent.set(uid, cluster?.lastSeenMs ?? 0);
+  // This is the cluster's last check-in at the time when the work was given.
   const givenMs = awaitingAgent.get(uid);
   if (givenMs === undefined) return { isPending: false, hasReconnected: false };
   const hasCheckedIn = cluster !== null && getProvenCheckinMs(cluster) > givenMs;

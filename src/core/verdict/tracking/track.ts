@@ -34,6 +34,7 @@ export function updateMemory(memory: RolloutMemory, view: GitRepoView, now: numb
   const key = computeRolloutKey(memory, gitRepo, now);
   const isNew = !isSameValue(memory.key, key);
   const isFirst = memory.key === null;
+  // A memory that was restored from storage has a key, but this process has not tracked it yet.
   const isResumed = !isFirst && memory.trackedMs === 0;
   // What an earlier process stored is compared with the objects under that process's rollout.
   if (isResumed) trackObjects({ memory, view, isFirst: true, now });
@@ -90,6 +91,7 @@ const webhookDelayMs = 15_000;
 function hasClonedItsCommit(memory: RolloutMemory, gitRepo: GitRepoRecord, now: number): boolean {
   const { key, confirmedMs, wasConfirmed, firstAppliedMs, hasMetRule, followed } = memory;
   if (confirmedMs !== Infinity || wasConfirmed) return true;
+  // A pinned commit is cloned by its SHA, so it is enough that the commit was applied.
   if (followed.revision === key?.commit) return hasMetRule || firstAppliedMs !== Infinity;
   if (!isPollingOffOrSlow(gitRepo)) return hasMetRule;
   // Polls are off or too slow to confirm a commit. If the next commit follows within seconds, the Job may have cloned it.
