@@ -13,6 +13,7 @@ import { formatEntryName, getEntryId, isEntryAbsent } from "./ledger.ts";
  * brought it from another branch, such as a promotion.
  */
 export function addLanding(editor: LedgerEditor, landing: Landing, carrier?: string): void {
+  // A carried commit without a pull request gets no entry. Its lines count as those of its carrier.
   const countsAsCarrier = landing.isPartOfCarrier === true && carrier !== undefined;
   const name = countsAsCarrier ? carrier : formatEntryName(getLandingIdentity(landing), editor.numberPrefix);
 
@@ -64,7 +65,7 @@ function createArrivingEntry(editor: LedgerEditor, landing: Landing, { carrier, 
 function appendEntry(editor: LedgerEditor, entry: Entry): void {
   const previous = editor.entries.get(getEntryId(entry));
   editor.entries.delete(getEntryId(entry));
-  // Data from an earlier release has only the number of a pull request.
+  // An entry with the commit "" was converted from legacy data. It has only the pull request's number, so nothing is kept.
   if (previous === undefined || previous.commit === "") return putEntry(editor, entry);
   const { impact, firstSuccess, state, version, isFilteredOut } = previous;
   // A reverted landing that returns with its revert is not evaluated again, so nothing else would restore its details.

@@ -30,12 +30,14 @@ export function advanceLedger(ledger: Ledger, move: LedgerMove, context: LedgerM
   markAbsentEntriesUndone(editor);
   if (!move.isExact) markAllTracesUnknown(editor);
   for (const landing of move.gained) addLanding(editor, landing);
+  // A gained landing has just got a new trace. Without one, as in a rollback, the new commit may be that of an older entry.
   if (move.gained.length === 0) markHeadLandingWhole(editor);
   return { ...ledger, commit: move.to.commit, version: ledger.version + 1, entries: [...editor.entries.values()] };
 }
 
 /** Sets `lastPresentIn` for each landing that the new commit does not contain. */
 function markLostLandingsAbsent(editor: LedgerEditor, lost: readonly Landing[]): void {
+  // A commit that is part of its carrier has no entry of its own.
   const landings = flattenLandings(lost).filter((it) => it.isPartOfCarrier !== true);
   // A landing that is older than the ledger has no entry, and only its files can show whether it changed this target. Shared
   // files count only if no landing has files in the GitRepo's own folders.
@@ -51,6 +53,7 @@ function markLostLandingsAbsent(editor: LedgerEditor, lost: readonly Landing[]):
 /** The entry of a landing that ran before the ledger began. Its success was never reported, and is not reported now. */
 function createPreexistingEntry(editor: LedgerEditor, landing: Landing): Entry {
   return {
+    // As with a carried landing, the line numbers of this old diff do not refer to Fleet's commit.
     ...createOpenEntry(editor, landing, { isCarried: true }),
     impact: "own",
     introducedBy: "",

@@ -21,7 +21,8 @@ import { mayHaveBeenDisabled } from "./unhealthy-bundles.ts";
 
 export interface SuccessSnapshot extends TargetSnapshot {
   /**
-   * How Fleet moved from `commit` to the successful commit; undefined if Fleet has moved on since, so that it is not reported.
+   * How Fleet moved from `commit` to the successful commit. Returns undefined if Fleet has since replaced the successful commit,
+   * and the rollback is then not reported.
    */
   readonly getRollbackFrom: (commit: string) => RollbackInfo | undefined;
   /** Absent if Fleet has moved on to another commit since. */
@@ -43,6 +44,7 @@ interface SuccessContext extends RunningContext {
 export function applySuccess(before: Ledger, success: SuccessSnapshot, numberPrefix: string): Ledger {
   const { commit, ms, ready, total, offline, targetBundles, hasSettled } = success;
   const snapshot = { commit, ms, ready, total, ...(offline && { offline }) };
+  // Without `hasSettled`, the whole target is healthy, so the success applies to every entry.
   const isDue = (entry: Entry) => hasSettled?.(entry) !== false;
 
   const reopened = applyRevertsAndReturns(before, snapshot, isDue);
@@ -135,7 +137,7 @@ function hasClusterReturned(
   earlier: TargetSnapshot,
   { commit, total, offline: offlineNow = { count: 0, names: [] } }: TargetSnapshot,
 ): boolean {
-  // If an empty target gets clusters under the same commit, then that commit had not removed the app from the target.
+  // The earlier success had no cluster, so it looked like a removal of the app. Clusters that get the same commit disprove that.
   if (earlier.total === 0) return total > 0 && commit === earlier.commit;
   const mayStillBeOffline = (name: string) =>
     offlineNow.names.includes(name) || (offlineNow.count > offlineNow.names.length && name > (offlineNow.names.at(-1) ?? ""));
@@ -149,7 +151,9 @@ function hasClusterReturned(
 export function recordLaterEdits(ledger: Ledger, hasSettled: SuccessSnapshot["hasSettled"], numberPrefix: string): Ledger {
   return mapEntries(ledger, (entry) => {
     const { state, loss, changedBy, number, version } = entry;
-    const showsDeployed = state.status === "deployed" && state.changedSince === undefined && number !== 0 && version !== 0;
+    // A push has the number 0, and an entry that must not be reported has the version 0.
+    const isReportedPullRequest = number !== 0 && version !== 0;
+    const showsDeployed = isReportedPullRequest && state.status === "deployed" && state.changedSince === undefined;
     const isDue =
       showsDeployed &&
       loss !== "bump" &&

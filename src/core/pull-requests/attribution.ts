@@ -38,7 +38,10 @@ export interface ClusterAttribution {
   readonly getChangedClusters: (entry: Entry) => ClusterSelection | undefined;
 }
 
-/** Attributes each changed part of the bundle separately, because one rollout can bring landings for different clusters. */
+/**
+ * Attributes each changed part of the bundle separately, because one rollout can bring landings for different clusters. A part is
+ * a group of clusters that get the same content of the bundle.
+ */
 export function attributeBundleChange(changed: ChangedBundle, candidates: readonly AttributionCandidate[]): ClusterAttribution {
   const { bundle, before } = changed;
   const touched = bundle === undefined || candidates.length < 2 ? [] : listTouchedClusters(before, bundle);
@@ -74,8 +77,8 @@ export function attributeBundleChange(changed: ChangedBundle, candidates: readon
 }
 
 /**
- * If all clusters of the bundle have one stage, files are matched against that stage. A single-cluster GitRepo has no parts that
- * would show it.
+ * If all clusters of the bundle have the same stage, files are matched against that stage. The stage usually comes from the
+ * bundle's parts, but a bundle on a single cluster has no parts.
  */
 function applySingleStage(changed: ChangedBundle): ChangedBundle {
   const { bundle, before } = changed;
@@ -106,8 +109,9 @@ function isUnrelated(
 ): boolean {
   // Any commit recreates a manually deleted Bundle, so a new Bundle proves nothing about the files of other GitRepos.
   if (!mayAffectGitRepo(entry.location) && bundle?.record.generation === 1) return true;
-  if (entry.location !== "inside")
-    return explainedCommits.has(entry.introducedBy) && entry.pendingMatch?.folders.includes(anyFolder) !== true;
+  // A landing outside the GitRepo is ruled out if another landing of its commit explains the change, and its folders are known.
+  const hasUnknownFolders = entry.pendingMatch?.folders.includes(anyFolder) === true;
+  if (entry.location !== "inside") return explainedCommits.has(entry.introducedBy) && !hasUnknownFolders;
   // Fleet changes some bundles by itself, so a landing in another app's folder does not count. The exception is a bundle that has
   // just become unhealthy, because a symbolic link can reach into another app.
   return location === "elsewhere" && !isInParent && !isNewlyUnhealthy(bundle);
@@ -130,6 +134,7 @@ function attributeWithinFolder(entries: readonly Entry[], changed: ChangedBundle
     // Equal hashes mean the same change, such as a cherry-pick and its original.
     forThisStage.every((it) => it.hashes === entry.hashes) ||
     inferStageOfFiles(listFiles(entry), stages) === "own" ||
+    // The bundle's files differ, and this entry has changed a file that every stage reads.
     (getBundleDifference(changed) === "files" && listFiles(entry).some(isForAllStages));
   return new Map(forThisStage.map((it) => [it, isCertain(it) ? "certain" : "possible"]));
 }

@@ -33,6 +33,7 @@ export function listFleetYamlFolders({ pendingMatch }: Entry): readonly string[]
 /** Returns a predicate: may the entries have changed this bundle's fleet.yaml? A fleet.yaml can give its bundle any name. */
 export function createFleetYamlTest(entries: readonly Entry[], { gitRepo, names }: BundleIndex): (bundle: string) => boolean {
   const configured = new Set(entries.flatMap(listFleetYamlFolders).map((it) => computeBundleName(gitRepo, it)));
+  // Any bundle may be meant if an entry's files are not known, or if no bundle is named after the folder of a changed fleet.yaml.
   const mayBeAny = entries.some((it) => it.pendingMatch?.files === undefined) || [...configured].some((it) => !names.has(it));
   return (bundle) => mayBeAny || configured.has(bundle);
 }

@@ -16,8 +16,9 @@ import {
 } from "./value-tags.ts";
 import type { BundlePart, Stage, StagedCluster } from "../verdict/stage.ts";
 
-// A diff does not show which clusters a line applies to, but Fleet's ids do. A tag is attributed to some clusters of a bundle if
-// all their options changed, and either only that tag can be the reason, or its file is named after their stage.
+// Finds the clusters to which an image tag in Helm values applies. A diff does not show that, but the ids of Fleet's deployment
+// options do. A tag is attributed to a part of a bundle (a group of its clusters) if all options of that part changed, and either
+// only that tag can be the reason, or its file is named after the part's stage.
 
 interface Target {
   readonly gitRepo: { readonly name: string; readonly app?: { readonly stage?: string | undefined } | undefined };
@@ -108,7 +109,7 @@ function computePartTags(part: PartWithOptions, context: TagContext): readonly V
   const { parts } = bundle.values ?? {};
   const clusters = (bundle.clusters?.() ?? []).filter((it) => parts === undefined || findClusterPart(parts, it) === part);
   const previousParts = [...new Set(clusters.map((it) => findClusterPart(previous.parts, it)))];
-  // Clusters that were in different parts are known to have the same tags if they have the same options now.
+  // Clusters that were in different parts are known to have the same tags only if they all have the same options now.
   if (previousParts.length > 1 && part.optionIds.length > 1) return [];
   return previousParts.map((it) => applyTagEdits(it, part, { ...context, edits })).find((it) => it.length > 0) ?? [];
 }

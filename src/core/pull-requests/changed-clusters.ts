@@ -45,13 +45,13 @@ export function listEntrySettleTimesMs(
 }
 
 /**
- * True if an open change has lost all clusters of one bundle, as after a label change, before it was seen running. A manually
- * deleted Bundle disappears with its last cluster, although git still has the whole change.
+ * True if an open change has lost all clusters of one bundle, as after a label change, before it was seen running.
  */
 export function hasLostClusters(entry: Entry, { byName }: TargetBundles): boolean {
   if (!isEntryOpen(entry.state) || entry.impact !== "own") return false;
   const names = getEntryBundles(entry);
   const isDeleted = (name: string) => !byName.has(name) && entry.details.changes?.removed.some((it) => it.name === name) !== true;
+  // A manually deleted Bundle disappears with its last cluster, although git still has the whole change.
   if (entry.state.wasDeployed === true && entry.content === "whole" && names?.some(isDeleted) === true) return true;
   return (names ?? [...byName.keys()]).some((name) => {
     const bundle = byName.get(name);
@@ -73,7 +73,10 @@ export function hasLostChangedClusters(entry: Entry, { byName }: TargetBundles, 
   });
 }
 
-/** A change without its clusters cannot be confirmed. A failure that disappeared with them has not recovered. */
+/**
+ * Makes the trace unknown for a change that has no cluster or no bundle on which it could run. Its outcome is then "unconfirmed",
+ * and a failure that disappeared with its clusters does not count as recovered.
+ */
 export function markEntryLost(entry: Entry, reason: UnconfirmedReason = "clustersGone"): Entry {
   return {
     ...entry,

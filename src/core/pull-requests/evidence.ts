@@ -11,8 +11,8 @@ import { type StageNames, isForAllStages, inferStageOfFiles } from "./stage-file
 // before and after (match-bundles.ts). This file covers the two situations in which that difference is not available.
 
 /**
- * After a period without clusters, every bundle is new on the target, so only an entry's files link it to a bundle. Returns those
- * of `bundles` that they link it to; undefined if the usual comparison applies.
+ * After a period without clusters, every bundle is new on the target, so only an entry's files link it to a bundle. Returns the
+ * `bundles` whose folders contain the entry's files; undefined if the usual comparison applies.
  */
 export function findBundlesByFiles(
   entry: Entry,
@@ -45,7 +45,8 @@ export function maySharePastSuccess(entry: Entry, ledger: Ledger, { rollout, sta
   if (ledger.bundles === undefined) return true;
   const isInSameRollout = (it: Entry) =>
     it.commit !== entry.commit && !isEntryAbsent(it) && it.impact === "own" && it.introducedBy === entry.introducedBy;
-  if (ledger.bundles.length > 0 && !ledger.entries.some(isInSameRollout)) return true;
+  const hadClusters = ledger.bundles.length > 0;
+  if (hadClusters && !ledger.entries.some(isInSameRollout)) return true;
   const { gitRepo, targetBundles } = rollout;
   const present = [...(targetBundles?.byName.values() ?? [])].flatMap((it) => (it.isOnTarget ? it.facts : []));
   return [...ledger.bundles, ...present].some(({ name }) => {

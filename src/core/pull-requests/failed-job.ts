@@ -37,7 +37,7 @@ export function applyJobFailure(ledger: Ledger, job: FailedJob, numberPrefix: st
       return setEntryState(entry, { ...jobState, status: "failed", hasFailed: true, sharedWith }, ledger.version + 1);
     }
     const by = listOtherEntryNames(entry, culprits, numberPrefix) ?? listOtherUnreadableApps(entry, job);
-    // A blocked entry is reported again only if all that blocks it now is new.
+    // A blocked entry is reported again only if none of its current blockers (`by`) was recorded before.
     const isAlreadyRecorded = state.jobError !== undefined && (by?.some((it) => state.by?.includes(it)) ?? true);
     return isAlreadyRecorded
       ? entry
@@ -65,6 +65,7 @@ export function clearJobFailure(ledger: Ledger, snapshot: TargetSnapshot, rollou
     const { status, jobError, hasFailed } = entry.state;
     if (jobError === undefined || isEntryAbsent(entry) || findUnwrittenBundles(entry, rollout) !== undefined) return entry;
     if (status === "failed") return { ...entry, state: { ...entry.state, jobError: undefined } };
+    // A change that had reached no bundle arrives with this commit. One that had reached some bundles keeps its original commit.
     const introducedBy = entry.pendingMatch?.appliedTo === undefined ? snapshot.commit : entry.introducedBy;
     return setEntryState({ ...entry, introducedBy }, { ...snapshot, status: "open", hasFailed }, ledger.version + 1);
   });

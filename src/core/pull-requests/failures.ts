@@ -189,19 +189,22 @@ function createSuspectTest(
 ): (entry: Entry) => boolean {
   const { commit, preexistingSinceMs, causeCommit, failedNames } = snapshot;
   const isPreexisting = preexistingSinceMs !== undefined;
+  // If Fleet's objects do not show the commit at fault, a new failure is blamed on the last change, and an older one on none.
   const cause = causeCommit ?? (isPreexisting ? noCauseCommit : lastChange);
-  // Changes that first ran together cannot be distinguished by what happens afterwards.
+  // The time at which the change of `cause` first ran. All changes that first ran at that time are equally suspect.
   const ranMs = entries.findLast((it) => it.introducedBy === cause && it.impact === "own")?.firstSuccess?.ms ?? -Infinity;
   const isSoonAfterSuccess = (preexistingSinceMs ?? snapshot.ms) - ranMs <= unhealthyAfterSuccessMs;
   return (entry) => {
     if (!mayHaveChanged(entry) || entry.outage !== undefined) return false;
     const { state, introducedBy, firstSuccess } = entry;
     const hasRun = isEntrySuccessful(state) || (state.status === "failed" && firstSuccess !== undefined);
-    if (hasRun)
-      return (isSoonAfterSuccess && firstSuccess?.ms === ranMs) || failedNames.some((it) => state.offline?.names.includes(it));
+    // The entry's success proves nothing about a cluster that was offline at that time.
+    const failsOnExcludedCluster = () => failedNames.some((it) => state.offline?.names.includes(it));
+    if (hasRun) return (isSoonAfterSuccess && firstSuccess?.ms === ranMs) || failsOnExcludedCluster();
     if (!isEntryOpen(state)) return false;
     // If a failed Job has blocked a change for some bundles, the change reaches them with a later commit, `state.commit`.
     if (isPreexisting) return introducedBy === cause || (state.status === "open" && state.commit === cause);
+    // Every open change is a suspect for a new failure, except a blocked change from an earlier commit.
     return state.status !== "heldUp" || introducedBy === commit;
   };
 }

@@ -15,6 +15,8 @@ export interface ObservedChange {
  * landing's files rule it out only if another landing explains the change, because a symbolic link can point into any folder.
  */
 export function assignImpacts(before: Ledger, { commit, change, mixedWith }: ObservedChange): Ledger {
+  // An open entry of a commit in `mixedWith` is evaluated again, because the change that it was credited with may be this
+  // commit's.
   const isNew = (it: Entry) => it.impact === undefined || (it.state.status === "open" && mixedWith.includes(it.introducedBy));
   const ledger = markEvaluatedInGroup(
     before,

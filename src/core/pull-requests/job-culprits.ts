@@ -29,6 +29,7 @@ export function findJobCulprits(
   const arrivedWithError = ({ introducedBy, state }: Entry) =>
     causeCommit === undefined ? state.status === "open" || introducedBy === rollout.key.commit : introducedBy === causeCommit;
   const isUndoing = (it: Entry) => isRevertEntry(it, ledger, numberPrefix);
+  // The first test that matches any suspect selects the culprits.
   const testsByLikelihood: readonly ((entry: Entry) => boolean)[] = [
     (it) => arrivedWithError(it) && !isUndoing(it),
     (it) => it.state.status === "failed",
@@ -53,18 +54,18 @@ function findSuspects(jobError: JobError, unapplied: readonly Entry[], { gitRepo
   if (isOutsideRepository(jobError)) return [];
   const { cause, folder } = jobError;
   const inFolder = unapplied.filter((it) => folder === undefined || hasFilesIn(folder, it));
-  const unlisted = unapplied.filter((it) => it.pendingMatch?.folders.includes(anyFolder) === true);
+  const withUnknownFolders = unapplied.filter((it) => it.pendingMatch?.folders.includes(anyFolder) === true);
   if (cause === "chart" || cause === "dependency") {
     const referencing = inFolder.filter(
       (it) => it.pendingMatch?.files?.some((path) => mayReferenceChart(path, jobError)) ?? true,
     );
-    return referencing.length > 0 ? referencing : unlisted;
+    return referencing.length > 0 ? referencing : withUnknownFolders;
   }
   if (inFolder.length > 0)
     return cause === "fleetYaml" ? filterOrAll(inFolder, (it) => listFleetYamlFolders(it).length > 0) : inFolder;
   // A fleet.yaml can reference a chart or values outside its folder.
   const bundles = { gitRepo: gitRepo.name, names: new Set(targetBundles?.byName.keys()) };
-  return unapplied.filter((it) => unlisted.includes(it) || locateEntryFiles(it, bundles).isOutside);
+  return unapplied.filter((it) => withUnknownFolders.includes(it) || locateEntryFiles(it, bundles).isOutside);
 }
 
 /**

@@ -13,10 +13,12 @@ import { isSameValue } from "../fleet/same-record.ts";
 export function linkLatePullRequest(ledger: Ledger, landing: Landing, locate: FileLocator): Ledger {
   const { commit, rebased = [commit], pullRequest } = landing;
   const pushes = ledger.entries.filter((it) => it.number === 0 && rebased.includes(it.commit));
+  // The new entry takes its state and its place in the ledger from this push.
   const main = pushes.findLast(mayHaveChanged) ?? pushes.at(-1);
   if (main === undefined || pullRequest === null || ledger.entries.some((it) => it.number === pullRequest.number)) return ledger;
   const version = ledger.version + 1;
-  // The commits of a rebase were traced one by one, so it is not known how much of their combined diff remains.
+  // The commits of a rebase were traced one by one. Their combined diff is known to be whole only if no landing came after them,
+  // or if each commit is still whole.
   const combined = traceLanding(landing, locate);
   const isNewest = pushes.at(-1) === ledger.entries.at(-1) && main.lastPresentIn === undefined;
   const isUntouched = pushes.every((it) => it.content === "whole");
@@ -34,6 +36,7 @@ export function linkLatePullRequest(ledger: Ledger, landing: Landing, locate: Fi
     commit,
     pullRequest,
     state: { ...main.state, sharedWith: excludeOwnCommits(main.state.sharedWith, rebased) },
+    // An entry with version 0 must not be reported, so it keeps that version.
     ...(main.version > 0 && { version, firstSuccess: main.firstSuccess && { ...main.firstSuccess, version } }),
   };
   const kept = ledger.entries.filter((it) => it === main || !pushes.includes(it));
@@ -45,6 +48,7 @@ function excludeOwnCommits(names: readonly string[] | undefined, ownCommits: rea
   return others?.length === 0 ? undefined : others;
 }
 
+/** Combines the bundles and files of the pushes. A list is absent if it is absent for any push. */
 function mergeMatches(pushes: readonly Entry[], main: Entry): Pick<Entry, "bundles" | "places" | "pendingMatch" | "details"> {
   const union = (lists: readonly (readonly string[] | undefined)[]) =>
     lists.every((it) => it !== undefined) ? [...new Set(lists.flat())] : undefined;

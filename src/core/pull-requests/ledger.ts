@@ -31,7 +31,10 @@ export interface Ledger {
   readonly entries: readonly Entry[];
   /** Absent if no bundle of the target has Helm values from git. */
   readonly tags?: ValueTags | undefined;
-  /** The target's bundles as they were before the entries whose match is pending, sorted by name. Absent if not known. */
+  /**
+   * The target's bundles as they were before the entries whose match is pending, sorted by name. Empty if no cluster of the
+   * target had a bundle. Absent if not known.
+   */
   readonly bundles?: readonly SeenBundle[] | undefined;
 }
 
@@ -105,6 +108,7 @@ export function getReportedImpact({ impact, state }: Pick<Entry, "impact" | "sta
 
 /** True if both entries may have changed the same bundle on the same cluster. */
 export function sharesBundle(one: Entry, other: Entry): boolean {
+  // An entry without a list of bundles may have changed any bundle.
   const isShared = (name: string) =>
     other.bundles?.includes(name) !== false && maySelectionsOverlap(one.places?.[name], other.places?.[name]);
   return getEntryBundles(one)?.some(isShared) ?? !changesNoBundle(other);

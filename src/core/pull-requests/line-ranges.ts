@@ -38,7 +38,10 @@ export interface RangeOverlap {
   readonly ranges: string | undefined;
   /** The files in which the diff is known not to touch the change. Equal lines in these files are not counted. */
   readonly untouchedFiles: ReadonlySet<string>;
-  /** False if the diff changes a file of the change, but only away from the change's last known position. */
+  /**
+   * True unless the diff changes a file of the change only away from the change's last known position. A file that the diff
+   * leaves alone does not make this false.
+   */
   readonly touchesAllFiles: boolean;
   /** Like `touchesAllFiles`, but also false if the diff is known to edit or remove only the lines next to that position. */
   readonly mayRestore: boolean;

@@ -21,14 +21,18 @@ import { type BundleComparison, type BundleMatch, matchByBump, matchByChanges } 
 import type { StageNames } from "./stage-files.ts";
 import { findUnwrittenBundles } from "./unwritten-bundles.ts";
 
-// Records on each new entry the bundles that it changed. match-changes.ts computes the match.
+// Records on each new entry the bundles that it changed. match-changes.ts computes that match by comparing Fleet's bundles with
+// the earlier ones in `Ledger.bundles`. Once the match is final, Fleet's bundles are stored there for the next comparison.
 
 export interface MatchContext {
   readonly rollout: Rollout;
   readonly stages: StageNames;
   /** True if the landings are from an application's own repository, whose files are unrelated to bundles. */
   readonly isApplicationRepo: boolean;
-  /** Set if the entries should record what happened to their bundles. `before` lists those of the bundles that existed before. */
+  /**
+   * Set if the entries should record what happened to the bundles in `names`. `before` has the earlier facts of those bundles,
+   * and omits the new ones.
+   */
   readonly describe?:
     | ((change: { names: readonly string[]; before: readonly BundleFacts[] } & Pick<Entry, "places">) => RolloutChanges)
     | undefined;
@@ -42,21 +46,28 @@ export function matchEntriesToBundles(ledger: Ledger, context: MatchContext): Le
   const before = new Map(ledger.bundles?.map((it) => [it.name, it]));
   const revised = [...targetBundles.byName.values()].filter((it) => it.facts.revision !== before.get(it.facts.name)?.revision);
   const unmatched = ledger.entries.filter((it) => it.pendingMatch !== undefined && it.impact !== "none" && !isEntryAbsent(it));
-  const comparison = { rollout, stages, targetBundles, before, revised: ledger.bundles === undefined ? [] : revised };
+  // If the earlier bundles are not known, every bundle looks revised. The match must not take that for a change, but
+  // `isMatchFinal` still gets all those bundles, because they are about to be stored.
+  const canCompare = ledger.bundles !== undefined;
+  const comparison = { rollout, stages, targetBundles, before, revised: canCompare ? revised : [] };
   const matches = isApplicationRepo ? matchByBump(unmatched, comparison) : matchByChanges(unmatched, comparison);
   const isFinal = isMatchFinal({ ...comparison, revised }, unmatched);
 
   const present = { gitRepo: rollout.gitRepo.name, bundles: [...targetBundles.byName.keys()] };
   const linkedByFiles = new Map(isApplicationRepo ? [] : unmatched.map((it) => [it, findBundlesByFiles(it, ledger, present)]));
   const matched = mapEntries(ledger, (entry) => {
+    // An entry that was matched earlier is only checked for whether the clusters that it changed have left the bundle since.
     if (entry.pendingMatch === undefined)
       return isFinal && hasLostChangedClusters(entry, targetBundles, before) ? markEntryLost(entry) : entry;
     const found = { match: matches.get(entry), byFiles: linkedByFiles.get(entry), isFinal, before };
-    // Without the earlier bundles, there is nothing to compare with.
-    return applyMatch(entry, found, { rollout, describe: ledger.bundles === undefined ? undefined : context.describe });
+    return applyMatch(entry, found, { rollout, describe: canCompare ? context.describe : undefined });
   });
 
-  const bundles = isFinal ? snapshotBundles(targetBundles, before) : (ledger.bundles ?? getInitialBundles(targetBundles));
+  // An empty list records that the ledger began without clusters. The first cluster will make every bundle look new, and
+  // `findBundlesByFiles` then matches the entries by their files.
+  const bundles = isFinal
+    ? snapshotBundles(targetBundles, before)
+    : (ledger.bundles ?? (areAllBundlesOffTarget(targetBundles) ? [] : undefined));
   if (matched === ledger && isSameValue(bundles, ledger.bundles)) return ledger;
   // This flag is set only together with another change. Otherwise an upgrade would cause a write of every stream.
   return { ...matched, bundles, ...(Math.max(targetBundles.byName.size, before.size) > 1 && { hasHadSeveralBundles: true }) };
@@ -65,9 +76,12 @@ export function matchEntriesToBundles(ledger: Ledger, context: MatchContext): Le
 /** True if later evaluations of this commit cannot change the match. */
 function isMatchFinal({ rollout, targetBundles, before, revised }: BundleComparison, unmatched: readonly Entry[]): boolean {
   if (rollout.phase === "ready") return true;
-  // Without any cluster, Fleet shows no effect of a change, so it cannot count as deployed, as a removal, or as unchanged.
-  const hasEvidence = rollout.clusters.total > 0 || (before.size > 0 && unmatched.length === 0);
-  if (!targetBundles.isSettled || !hasEvidence) return false;
+  // Without any cluster, Fleet shows no effect of a change, so the change cannot count as deployed, as a removal, or as
+  // unchanged.
+  const hasClusters = rollout.clusters.total > 0;
+  // If no entry waits for a match, the stored bundles can be replaced even then, to record that they have left the target.
+  const onlyUpdatesStoredBundles = before.size > 0 && unmatched.length === 0;
+  if (!targetBundles.isSettled || !(hasClusters || onlyUpdatesStoredBundles)) return false;
   return rollout.phase === "failed" || revised.every((it) => it.isKnown);
 }
 
@@ -88,7 +102,8 @@ function applyMatch(
   const bundles = match?.bundles?.filter((it) => byFiles === undefined || byFiles.includes(it));
   const unwritten = findUnwrittenBundles(entry, rollout);
   if (unwritten !== undefined) return applyPartialMatch(entry, { unwritten, written: bundles ?? [], isFinal });
-  if (isFinal && byFiles?.length === 0 && isEntryOpen(entry.state))
+  const hasFilesInNoBundle = byFiles?.length === 0;
+  if (isFinal && hasFilesInNoBundle && isEntryOpen(entry.state))
     return markEntryLost({ ...entry, bundles: undefined, pendingMatch: undefined }, "noBundle");
   const names = getEntryBundles({ bundles, places }) ?? [];
   const changes =
@@ -102,9 +117,9 @@ function applyMatch(
   return withEntryDetails({ ...entry, bundles, places, isShared, pendingMatch }, { changes });
 }
 
-/** An empty list records that the ledger began without clusters, because the first cluster makes every bundle look changed. */
-function getInitialBundles({ isSettled, byName }: TargetBundles): readonly SeenBundle[] | undefined {
-  return isSettled && byName.size > 0 && ![...byName.values()].some(mayBeOnTarget) ? [] : undefined;
+/** True if Fleet has written the commit's Bundles, and no cluster of the target gets any of them. */
+function areAllBundlesOffTarget({ isSettled, byName }: TargetBundles): boolean {
+  return isSettled && byName.size > 0 && ![...byName.values()].some(mayBeOnTarget);
 }
 
 interface PartialMatch {

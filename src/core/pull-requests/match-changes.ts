@@ -73,10 +73,13 @@ export function matchByChanges(entries: readonly Entry[], comparison: BundleComp
   const buildMatch = ({ entry, containing }: (typeof located)[number]): BundleMatch => {
     const attributed = attributions.filter((it) => it.attribution.has(entry));
     const own = [...new Set([...(entry.pendingMatch?.appliedTo ?? []), ...attributed.map((it) => it.name)])];
-    const isForOtherTargets = revised.some((it) => containing?.includes(it.facts.name));
-    if (own.length === 0 && (mayMatchNone || isForOtherTargets)) return { bundles: [] };
+    // The bundle that contains the entry's files has a new revision. If no change is attributed to the entry, it was for other
+    // targets.
+    const isInRevisedBundle = revised.some((it) => containing?.includes(it.facts.name));
+    if (own.length === 0 && (mayMatchNone || isInRevisedBundle)) return { bundles: [] };
     const isOnlyPossible = attributed.length > 0 && attributed.every((it) => it.attribution.get(entry) === "possible");
     const isShared = (entries.length > 1 && isOnlyPossible) || undefined;
+    // A match without `bundles` stands for all bundles, whereas the empty list above stands for none.
     if (own.length > matchedBundlesMax) return { isShared };
     const places = toPlaces(attributed.map((it) => [it.name, it.getChangedClusters(entry)]));
     if (isOnlyBundle) return { bundles: undefined, places, isShared };

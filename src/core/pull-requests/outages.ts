@@ -50,11 +50,14 @@ export function updateEntryOutages(ledger: Ledger, context: OutageContext): Ledg
   });
 }
 
+/** The next value of `Entry.outage`: set if each downtime that could be blamed on the entry is shared with an unchanged app. */
 function findOutage(entry: Entry, context: OutageContext): Entry["outage"] {
   const { commit, outage } = entry;
   const downtimes = listDowntimes(entry, context);
   const blamable = downtimes.filter((it) => it.hasFailed || it.isCrashLoop);
+  // While the apps are down but have not failed, the record is kept. It is cleared once they have recovered.
   if (blamable.length === 0) return downtimes.length === 0 ? undefined : outage;
+  // Downtimes that began up to `untilMs` are already proven to be shared. 0 means that none is.
   const { untilMs = 0 } = outage ?? {};
   const isShared = ({ cluster, sinceMs }: Downtime) =>
     sinceMs <= untilMs ||

@@ -42,14 +42,14 @@ function listOtherPossibleCauses(entry: Entry, arriving: readonly Entry[]): read
 function hasRecoveredByItself(entry: Entry, entries: readonly Entry[]): boolean {
   const { state, unhealthyBundles } = entry;
   if (state.status !== "failed" || state.wasDeployed !== true) return false;
-  const unhealthyPart = { ...entry, bundles: unhealthyBundles?.map((it) => it.name) ?? entry.bundles };
+  const withUnhealthyBundles = { ...entry, bundles: unhealthyBundles?.map((it) => it.name) ?? entry.bundles };
   const fromEntryOn = entries.slice(entries.indexOf(entry));
-  // The position of the commit that Fleet had when the entry failed.
+  // The index of the landing that was Fleet's commit when the entry failed; -1 if that landing has no entry.
   const failedIndex = fromEntryOn.findLastIndex((it) => it.commit === state.commit);
   const hasArrivedSinceFailure = (it: Entry, index: number) =>
     isEntryOpen(it.state) || it.state.ms >= state.ms || (failedIndex !== -1 && index > failedIndex);
   const arrivedSince = fromEntryOn.filter((it, index) => it !== entry && hasArrivedSinceFailure(it, index));
-  return !arrivedSince.some((it) => it.impact === "own" && sharesBundle(unhealthyPart, it));
+  return !arrivedSince.some((it) => it.impact === "own" && sharesBundle(withUnhealthyBundles, it));
 }
 
 /**

@@ -32,12 +32,14 @@ export function recordUnhealthyBundles(ledger: Ledger, { byName }: TargetBundles
   return mapEntries(ledger, (entry) => {
     const { state, bundles, impact, unhealthyBundles: recorded = [] } = entry;
     if (!isEntryOpen(state) || impact !== "own" || isEntryAbsent(entry)) return entry;
-    // The clusters do not have the lines of such a change, so it cannot be the cause of their problem.
+    // The clusters do not have the lines of a change that is overwritten, or that a failed Job blocks, so it is not the cause.
     if (isOverwritten(entry) || (state.jobError !== undefined && bundles === undefined)) return entry;
-    const isOwn = (it: TargetBundle) =>
+    // An entry without a list of bundles counts for the GitRepo's only bundle, or else for each bundle with a new problem.
+    const isChangedByEntry = (it: TargetBundle) =>
       bundles?.includes(it.facts.name) ?? (byName.size === 1 || it.problem?.isPreexisting === false);
     const found = unhealthy.filter(
-      (it) => isOwn(it) && !areChangedClustersHealthy(entry, it) && recorded.every(({ name }) => name !== it.facts.name),
+      (it) =>
+        isChangedByEntry(it) && !areChangedClustersHealthy(entry, it) && recorded.every(({ name }) => name !== it.facts.name),
     );
     // A revert is meant to restore the bundle's previous digest, so that digest does not indicate that the revert was disabled.
     // The same applies to the digest from before a rollback, with which the entry has run.

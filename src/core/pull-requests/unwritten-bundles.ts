@@ -40,10 +40,11 @@ export function findUnwrittenBundles(entry: Entry, rollout: Rollout): readonly s
   const skipped = [...byName.values()]
     .filter((it) => it.isSkipped && it.record.commit !== entry.introducedBy)
     .map((it) => it.facts.name);
-  const ownNames = [...listFleetYamlFolders(entry), ...listEntryFoldersInJobError(entry, rollout)].map((it) =>
+  // These folders of the entry should each have a Bundle. If one has none, the Job has not created it.
+  const expectedNames = [...listFleetYamlFolders(entry), ...listEntryFoldersInJobError(entry, rollout)].map((it) =>
     computeBundleName(gitRepo.name, it),
   );
-  const own = [...skipped.filter((it) => locateForBundle(it) === "inside"), ...ownNames.filter((it) => !byName.has(it))];
+  const own = [...skipped.filter((it) => locateForBundle(it) === "inside"), ...expectedNames.filter((it) => !byName.has(it))];
   const isBlocked = own.length > 0 || isOutside || skipped.some((it) => mayAffectGitRepo(locateForBundle(it)));
   return isBlocked ? [...new Set(own)] : undefined;
 }

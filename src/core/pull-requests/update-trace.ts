@@ -62,6 +62,7 @@ export function updateTrace(trace: Trace, later: LaterChange): Trace {
   if (changesOnlyOtherLines(effect)) return ranges === trace.ranges ? trace : { ...trace, ranges };
 
   // The remaining case: the line counts show what the diff did to the change.
+  // A trace has `allFilesKey` if it is too large, has dropped its hashes, or is unknown. Its hashes then do not cover the change.
   const isFullyTraced = effect.hashes.every((it) => it.key !== allFilesKey);
   return setHashes(edited, effect.hashes, isFullyTraced ? "linesChanged" : "notTraced");
 }
@@ -129,13 +130,13 @@ function isInverseOf(hashes: readonly CountedHash[], { ownTrace, direction }: La
   return earlier.some(isLineHash) && earlier.length === later.length && earlier.every(hasOpposite);
 }
 
-/** Which landing has changed the change, and how. A field that is omitted keeps its value from an earlier landing. */
+/** Which landing has edited the traced lines, and how. A field that is omitted keeps its value from an earlier landing. */
 function describeLoss(effect: DiffEffect, name: string): Pick<Trace, "changedBy" | "loss"> {
-  const author = effect.reverted.length > 0 || isUncountedEdit(effect) ? { changedBy: name } : {};
-  if (effect.isInverse) return { ...author, loss: "inverse" };
-  if (!losesLine(effect)) return author;
-  if (isOverwrite(effect)) return { ...author, loss: "overwrite" };
-  return { ...author, loss: isVersionBump(effect) ? "bump" : "edit" };
+  const editedBy = effect.reverted.length > 0 || isUncountedEdit(effect) ? { changedBy: name } : {};
+  if (effect.isInverse) return { ...editedBy, loss: "inverse" };
+  if (!losesLine(effect)) return editedBy;
+  if (isOverwrite(effect)) return { ...editedBy, loss: "overwrite" };
+  return { ...editedBy, loss: isVersionBump(effect) ? "bump" : "edit" };
 }
 
 /** True if a line of the change is known to be lost. A change of one of its files is not enough. */

@@ -55,6 +55,7 @@ export function accumulateTagEdits(
   if (tags === undefined) return undefined;
   const { before, edits } = tags.ran === undefined ? tags : { before: tags.ran, edits: noValueEdits };
   const { gained, lost, between, isExact } = delta;
+  // The net edits are known only from one unbroken list of landings whose files are all listed.
   if (!isExact || between !== undefined || [...gained, ...lost].some((it) => it.files === null))
     return { before, edits: unclearEdits };
   const maySetTags = (it: ChangedFile) => mayHoldValues(it) && mayAffectGitRepo(locate(it));

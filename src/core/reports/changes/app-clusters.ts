@@ -35,8 +35,8 @@ function findAffectedClusters(
   { places, only }: AffectedClusterFilter,
   rollout: Rollout,
 ): readonly BundleOnCluster[] | undefined {
-  const own = places?.[bundle.facts.name];
-  if (own === undefined && only === undefined) return undefined;
+  const selection = places?.[bundle.facts.name];
+  if (selection === undefined && only === undefined) return undefined;
   const changed = listChangedClusters({ places }, bundle);
   const health = computeAppHealth(bundle, rollout);
   // A failure also counts the clusters that are about to fail in the same way.
@@ -47,7 +47,7 @@ function findAffectedClusters(
       ? [(it) => it.status === "failed" || failedNames.includes(it.name)]
       : [(it) => it.symptom !== undefined, (it) => it.status !== "ready"];
   const narrowed = only === undefined ? undefined : tests.map((test) => changed.filter(test)).find((it) => it.length > 0);
-  return narrowed ?? (own === undefined ? undefined : changed);
+  return narrowed ?? (selection === undefined ? undefined : changed);
 }
 
 /** Includes the stages that are derived from names and folders. */
@@ -65,8 +65,8 @@ export function listAffectedStages(
 }
 
 /**
- * The cluster subsets of a bundle that a text is about. A problem on one cluster counts for its whole stage, and its cause names
- * the cluster. So only other texts have partial stages.
+ * The cluster subsets of a bundle that a text is about. In a text about a problem (`filter.only`), one cluster counts for its
+ * whole stage, because the cause names that cluster. Only other texts list some clusters of a stage.
  */
 export function listBundleSubsets(name: string, filter: AffectedClusterFilter, rollout: Rollout): readonly BundleSubset[] {
   const bundle = rollout.targetBundles?.byName.get(name);
@@ -75,6 +75,7 @@ export function listBundleSubsets(name: string, filter: AffectedClusterFilter, r
   const { name: app, stage: named } = getBundleApp(rollout.gitRepo, name);
   // The GitRepos of other clusters may be about to deploy a new app too, so its clusters are not known yet.
   const counted = filter.added?.some((it) => it.name === name) === true ? anyApp : app;
+  // The number of clusters that have the app in a stage. 0 makes any group of clusters count as the whole stage.
   const countClusters = ({ name: stage }: Stage) =>
     stage === unnamedStage || filter.only !== undefined ? 0 : (rollout.stages?.clustersOfApp?.(counted, stage).size ?? 0);
   const toSubset = (cluster: StagedCluster): BundleSubset => {
@@ -104,7 +105,7 @@ export function getRemovedSubset(app: string, stage: string, { stages, targetBun
   if (staying.size === 0) return { stage, clusters: [] };
   const own = [...(targetBundles?.byName.values() ?? [])].flatMap((it) => it.clusters()).filter((it) => it.stage.name === stage);
   const clusters = [...new Set(own.filter((it) => !staying.has(it.key)).map((it) => it.name))];
-  // If all have an app of this name, that is another app, or the same from another folder.
+  // If all those clusters still have an app of this name, it is another app, or the same app from another folder.
   if (clusters.length === 0 && own.length > 0) return { stage, clusters };
   return { stage, clusters, among: { app, total: staying.size + clusters.length } };
 }
@@ -126,8 +127,9 @@ export function addAppClusters(named: NamedApps, context: AppClustersContext): N
   const listAllSubsets = (name: string) => [...(present.get(name) ?? []), ...(removed.get(name) ?? [])];
   const isPartial = summarizeLocations(bundles.flatMap(listAllSubsets)).partly !== undefined;
   // A text shows the stage of its target or its app anyway. Such a stage is listed only if some stage is partly affected.
-  const isStaged = (name: string) => rollout.target !== "" || getBundleApp(rollout.gitRepo, name).stage !== undefined;
-  const listShownSubsets = (names: readonly string[]) => names.filter((it) => isPartial || !isStaged(it)).flatMap(listAllSubsets);
+  const hasImpliedStage = (name: string) => rollout.target !== "" || getBundleApp(rollout.gitRepo, name).stage !== undefined;
+  const listShownSubsets = (names: readonly string[]) =>
+    names.filter((it) => isPartial || !hasImpliedStage(it)).flatMap(listAllSubsets);
   const listBundles = ({ bundle }: NamedApp) => (bundle ? [bundle] : bundles);
   const listed = named.listed.map((app): NamedApp => {
     const own = listBundles(app).flatMap((it) => present.get(it) ?? []);
@@ -147,7 +149,10 @@ export function addAppClusters(named: NamedApps, context: AppClustersContext): N
     : located;
 }
 
-/** An app with a folder for each cluster is listed once for all the bundles that have the same versions. */
+/**
+ * The other bundles that a listed app stands for. An app with a folder for each cluster has several bundles, and is listed once
+ * for all those that have the same versions.
+ */
 function listUnlistedBundles(
   { bundle = "" }: NamedApp,
   listed: readonly NamedApp[],
@@ -160,7 +165,7 @@ function listUnlistedBundles(
   return bundles.filter((name) => isSameValue(getShown(name), getShown(bundle)) && listed.every((it) => it.bundle !== name));
 }
 
-/** The stages from which a change has removed a bundle. They have no cluster left that could show it. */
+/** The stages from which a change has removed a bundle. The bundle has no cluster left from which they could be read. */
 function listRemovedSubsets(bundle: string, named: NamedApps, { places, rollout }: AppClustersContext): readonly ClusterSubset[] {
   const { stages = [], partly } = places?.[bundle] ?? {};
   const app = named.listed.find((it) => it.bundle === bundle);

@@ -22,6 +22,8 @@ import type { MessageParams } from "../context.ts";
 import { getNumberPrefix } from "./pull-request-rules.ts";
 import { createSameCommitTest, hasOnlyChildChangesIn } from "../../verdict/bundles/parent-bundle.ts";
 
+// Describes each bundle of a rollout for a history. The fingerprints show whether that description has changed since it was sent.
+
 type Sources = Pick<MessageParams, "rollout" | "ledger" | "journal">;
 
 export function buildBundlesReport(params: MessageParams, landings: BundlesReport["landings"]): BundlesReport | undefined {
@@ -37,22 +39,23 @@ export function buildBundlesReport(params: MessageParams, landings: BundlesRepor
   const each = bundles.map((bundle): BundleReport => {
     const { facts, record, phase, isKnown, clusterCount } = bundle;
     const health = computeAppHealth(bundle, rollout);
-    const own = health.kind === "ready" ? undefined : health.commitVerdict;
+    const verdict = health.kind === "ready" ? undefined : health.commitVerdict;
     const failed = health.kind === "failed" && health.during === "anotherCommit" ? health.verdict : undefined;
     const { name, releaseName, releaseNamespace, isConfiguration } = record;
+    // The bundle's clusters are listed only if the counts of the whole target do not describe them.
     const matchesTargetCounts =
       clusterCount === rollout.clusters.total &&
-      (phase === "deploying" || (own ?? rollout).clusters.offline === 0) &&
+      (phase === "deploying" || (verdict ?? rollout).clusters.offline === 0) &&
       phase !== "failed";
     return {
       ...describeContent([bundle], params),
       names: { name, shortName: shortenName(name), releaseName, releaseNamespace, isConfiguration, app: apps.getOwnName(name) },
       revision: facts.revision,
       versions: isKnown ? getVersions(facts) : undefined,
-      rollout: own
-        ? { ...toMessageRollout(own), phase }
+      rollout: verdict
+        ? { ...toMessageRollout(verdict), phase }
         : { phase, failure: null, clusters: targetBundles.countClusters([name]), waitingFor: [] },
-      error: formatFullError(own?.failure ?? null),
+      error: formatFullError(verdict?.failure ?? null),
       failed: failed && { verdict: toMessageRollout(failed), error: formatFullError(failed.failure) },
       followsChild: (phase !== "failed" && followsChild(bundle, { landings, byName, changes })) || undefined,
       isSkipped: bundle.isSkipped,
@@ -106,7 +109,8 @@ export function getBundlesFingerprint({ rollout, journal }: Sources): string | u
 
 /** True if one changed bundle has settled before another. The next commit may replace it before the rollout's success. */
 function hasEarlySuccess(rollout: Rollout): boolean {
-  return new Set(listSortedBundles(rollout).flatMap((it) => (it.changedBy === "" ? [] : it.phase))).size > 1;
+  const changed = listSortedBundles(rollout).filter((it) => it.changedBy !== "");
+  return new Set(changed.map((it) => it.phase)).size > 1;
 }
 
 /** See `HistoryData.causes`. */
@@ -138,10 +142,10 @@ function followsChild(
     changes,
   }: Pick<BundlesReport, "landings"> & Pick<TargetBundles, "byName"> & { changes: RolloutChanges | undefined },
 ): boolean {
-  const own = landings.flatMap(({ bundles = [] }) => (bundles.includes(bundle.record.name) ? [bundles] : []));
-  return own.length === 0
+  const bundlesPerLanding = landings.flatMap(({ bundles = [] }) => (bundles.includes(bundle.record.name) ? [bundles] : []));
+  return bundlesPerLanding.length === 0
     ? hasOnlyChildChangesIn(changes, bundle, createSameCommitTest(bundle, byName))
-    : own.every((together) => hasOnlyChildChangesIn(changes, bundle, (it) => together.includes(it)));
+    : bundlesPerLanding.every((together) => hasOnlyChildChangesIn(changes, bundle, (it) => together.includes(it)));
 }
 
 function hasVariants({ record }: TargetBundle): boolean {
@@ -182,6 +186,7 @@ function fingerprintContent(bundles: readonly TargetBundle[]): string | undefine
   );
 }
 
+/** Groups the clusters by their versions; undefined if all have the same. The largest group is last, and lists no names. */
 function groupByVersions({ facts, clusters }: TargetBundle): DesiredContent["groups"] {
   const { byVariant, running = [] } = facts;
   if (byVariant === undefined && running.every((it) => isSameValue(it.images, running[0]?.images))) return undefined;

@@ -9,8 +9,8 @@ import type { Rollout, TargetBundle } from "../../verdict/rollout.ts";
 import { addValueTagImages } from "./versions.ts";
 import type { SelectionsByBundle, Stage, StagedCluster } from "../../verdict/stage.ts";
 
-// Versions differ between the parts of a bundle. These functions narrow the bundles to what one cluster has, so that the code
-// which finds a version does not have to handle parts.
+// A bundle can have several parts: groups of clusters with different content, such as v2 in dev and v1 in prod. These functions
+// narrow the bundles to what one cluster has, so that the code which finds a version does not have to handle parts.
 
 interface Sources {
   readonly rollout: Rollout;
@@ -47,7 +47,7 @@ function narrowBundleToCluster(bundle: TargetBundle, cluster: StagedCluster): Ta
 
 interface Change {
   readonly names: readonly string[];
-  /** The facts of those bundles that existed before. */
+  /** The earlier facts of the bundles in `names`. A new bundle has none. */
   readonly before: readonly BundleFacts[];
   readonly places?: SelectionsByBundle | undefined;
 }

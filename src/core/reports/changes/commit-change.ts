@@ -31,6 +31,7 @@ export function computeCommitChange(params: MessageParams): CommitChange {
   const isMarkedEarlier = isSuccess && getDestinationTraits(rule.config.type).marksCommits && isRunAlreadyMarked(journal.commits);
   const changed = arrivesNow || (includesReplaced && event !== "GitRepoDeploying" && !isMarkedEarlier);
   const isForwards = rolledBackFrom === "" && admission.relation !== "diverged";
+  // The receiver already shows this failure: it is older than the commit, and is not that of an additional app.
   const wasFailing =
     received.hasOpenFailure && params.focus?.isAdditional !== true && rollout.failure?.standingSinceMs !== undefined;
   const isSamePhase = { deploying: true, ready: !received.hasOpenFailure, failed: wasFailing }[rollout.phase];
@@ -42,11 +43,13 @@ export function computeCommitChange(params: MessageParams): CommitChange {
 export function isSkippedAsUnchanged(params: MessageParams, { rollout, commitResults, isUnchanged }: Message): boolean {
   const { rule, received, journal, event, isRestated } = params;
   if (rule.unchanged !== "skip" || isRestated || hasLedgerUpdates(params)) return false;
-  const isOwn = journal.commits.at(-1)?.change === "some";
-  if (event === "GitRepoDeploying") return !isOwn;
-  if (event === "GitRepoWaiting") return !isOwn && listUnreportedChanges(journal.commits, event).length === 0;
-  const isShown = rollout.phase === "ready" ? isDeployedEvent : isFailureEvent;
-  return isUnchanged === true && commitResults.length === 0 && listPossiblePositions(received).every((it) => isShown(it.event));
+  const hasCommitChange = journal.commits.at(-1)?.change === "some";
+  if (event === "GitRepoDeploying") return !hasCommitChange;
+  if (event === "GitRepoWaiting") return !hasCommitChange && listUnreportedChanges(journal.commits, event).length === 0;
+  const isSameOutcome = rollout.phase === "ready" ? isDeployedEvent : isFailureEvent;
+  return (
+    isUnchanged === true && commitResults.length === 0 && listPossiblePositions(received).every((it) => isSameOutcome(it.event))
+  );
 }
 
 /** The commits of the journal, as if the messages queued under `order: every` had been delivered. */

@@ -27,15 +27,15 @@ export function updateCrashWarnings(ledger: Ledger, { targetBundles }: Rollout, 
   if (looping.length === 0 && ledger.entries.every((it) => it.state.crash === undefined)) return ledger;
   const findEntries = createChangeFinder(ledger, targetBundles);
   const findLastChange = (bundle: string) => selectLikeliestCulprits(findEntries(bundle).filter((it) => !isEntryAbsent(it)));
-  const isOwn = (entry: Entry, bundle: string) =>
+  const isSuspect = (entry: Entry, bundle: string) =>
     findCrashSuspects(findEntries(bundle), targetBundles.byName.get(bundle), now).includes(entry);
   const setCrash = (entry: Entry, crash: Entry["state"]["crash"]) =>
     setEntryState(entry, { ...entry.state, crash }, ledger.version + 1);
   return mapEntries(ledger, (entry) => {
     const { crash } = entry.state;
     if (crash === undefined) {
-      const own = looping.find((it) => isOwn(entry, it.bundle));
-      return own === undefined ? entry : setCrash(entry, own);
+      const caused = looping.find((it) => isSuspect(entry, it.bundle));
+      return caused === undefined ? entry : setCrash(entry, caused);
     }
     // A later change has replaced this one while its Pods still crashed, so its comment keeps the cause.
     const isReplaced = findLastChange(crash.bundle).some(
@@ -54,6 +54,7 @@ export function listCrashWarningEndsMs({ entries }: Ledger, rollout: Rollout): r
   return entries.flatMap((it) => (it.state.crash === undefined ? [] : getWarningEndMs(it, rollout)));
 }
 
+/** 0 if the bundle is gone, so that the warning ends immediately. */
 function getWarningEndMs({ state }: Entry, { targetBundles }: Pick<Rollout, "targetBundles">): number {
   const bundle = targetBundles?.byName.get(state.crash?.bundle ?? "");
   return bundle === undefined ? 0 : getCrashLoopEndMs(bundle);

@@ -131,8 +131,8 @@ function recordApps(entry: Entry, { bundles, before }: { bundles: readonly strin
 }
 
 /**
- * After an entry's first outcome, the rollout's changes may belong to later commits. They do not show whether it changed a
- * version.
+ * Keeps each app's `keepsVersion` as it was at the entry's first outcome. After that, the rollout's changes may belong to later
+ * commits, and do not show whether this entry changed a version.
  */
 function keepPreviousWording(apps: NamedApps, entry: Entry, { entries }: Ledger): NamedApps {
   const previous = entries.find((it) => getEntryId(it) === getEntryId(entry) && it.state.status !== "open")?.details.apps;
@@ -167,16 +167,18 @@ function addNewlyFailedApps(entry: Entry, before: Ledger, sources: Sources & { r
   const failing = listFailedApps(rollout)
     .filter((it) => hasBroken(entry, it, ledger))
     .map((it) => it.name);
-  const isBroken =
+  // An entry without a list of bundles stands for the whole GitRepo, so the failure of its rollout counts.
+  const isStillFailing =
     failing.length > 0 || (entry.bundles === undefined && state.commit === rollout.key.commit && rollout.phase === "failed");
-  const mayGrow = now >= state.ms + moreAppsDelayMs;
-  const next = recordApps(entry, { bundles: [...new Set([...named, ...(mayGrow ? failing : [])])], before }, sources);
+  const mayAddApps = now >= state.ms + moreAppsDelayMs;
+  const next = recordApps(entry, { bundles: [...new Set([...named, ...(mayAddApps ? failing : [])])], before }, sources);
   const growth = countApps(next.details.apps) - countApps(apps);
   // An upgrade of Signalman must not rewrite a failure only because it can name the stage now.
   if (growth === 0 && apps?.on === undefined && next.details.apps?.on !== undefined) return entry;
   const hasSpread =
-    growth === 0 && isBroken && next.details.apps?.on?.stages.some((it) => apps?.on?.stages.includes(it) !== true);
+    growth === 0 && isStillFailing && next.details.apps?.on?.stages.some((it) => apps?.on?.stages.includes(it) !== true);
   if (growth > 0 || hasSpread === true) return setEntryState(next, { ...state, ms: now }, ledger.version + 1);
+  // Nothing new is reported. The same apps are refreshed while Fleet still has the commit that failed.
   return growth === 0 && state.commit === rollout.key.commit ? next : entry;
 }
 
@@ -218,11 +220,11 @@ function removeLaterVersions(current: NamedApps, { details: { apps }, state, int
   const getOwnApp = (app: NamedApp): NamedApp =>
     apps?.listed.find((it) => isSame(it, app)) ?? stripAppVersion({ ...app, isRemoved: undefined });
   const listVersions = ({ version, byStage }: NamedApp) => [version, byStage?.map((it) => it.version)];
-  const isOwn = (app: NamedApp) => isSameValue(listVersions(app), listVersions(getOwnApp(app)));
-  if (current.listed.every(isOwn)) return current;
+  const hasOwnVersion = (app: NamedApp) => isSameValue(listVersions(app), listVersions(getOwnApp(app)));
+  if (current.listed.every(hasOwnVersion)) return current;
   if (isEntryOpen(state))
-    return { ...current, commit: introducedBy, listed: current.listed.map((it) => (isOwn(it) ? it : getOwnApp(it))) };
-  return { ...current, listed: current.listed.map((it) => (isOwn(it) || it.isRemoved ? it : stripAppVersion(it))) };
+    return { ...current, commit: introducedBy, listed: current.listed.map((it) => (hasOwnVersion(it) ? it : getOwnApp(it))) };
+  return { ...current, listed: current.listed.map((it) => (hasOwnVersion(it) || it.isRemoved ? it : stripAppVersion(it))) };
 }
 
 /**

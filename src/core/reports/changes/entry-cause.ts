@@ -33,9 +33,10 @@ export function recordEntryCauses(ledger: Ledger, rollout: Rollout): Ledger {
     if (!isEntryOpen(entry.state) || isEntryAbsent(entry)) return entry;
     const found = findCurrentCause(entry, rollout, isCauseKnown);
     // Once a later change has overwritten some of the entry's lines, a new cause may belong to that later change.
-    const isOwn = entry.content === "whole" || found?.text === entry.details.cause?.text;
+    const belongsToEntry = entry.content === "whole" || found?.text === entry.details.cause?.text;
+    // A past cause keeps its text. It loses `podFault` once it is known that no Pod shows the failure for this entry.
     const kept = entry.details.cause && (isCauseKnown ? { text: entry.details.cause.text } : entry.details.cause);
-    const cause = isOwn && found !== undefined ? found : kept;
+    const cause = belongsToEntry && found !== undefined ? found : kept;
     return isSameValue(cause, entry.details.cause) ? entry : withEntryDetails(entry, { cause });
   });
 }
@@ -48,6 +49,7 @@ function findCurrentCause(entry: Entry, rollout: Rollout, isCauseKnown: boolean)
   const verdict = toMessageRollout(
     findFailureBeforeJob(entry, rollout) ?? (bundle && computeAppHealth(bundle, rollout).commitVerdict) ?? rollout,
   );
+  // Without an unhealthy bundle, only an entry that failed with this commit, and stores no failure itself, takes the verdict's.
   const hasFailedNow =
     status === "failed" && commit === rollout.key.commit && failure === undefined && rollout.awaitsCause !== true;
   if (bundle === undefined && !(hasFailedNow && verdict.failure !== null)) return undefined;
@@ -101,9 +103,9 @@ function getBundlesVerdict({ bundles, state, details: { apps } }: Entry, rollout
     .toSorted((one, other) => Number(isNamed(other)) - Number(isNamed(one)))
     .flatMap((it) => targetBundles.byName.get(it) ?? [])
     .flatMap((it) => computeAppHealth(it, rollout).commitVerdict ?? []);
-  const unhealthy = verdicts.find((it) => it.failure !== null) ?? verdicts.find((it) => it.causeId !== undefined) ?? verdicts[0];
+  const worst = verdicts.find((it) => it.failure !== null) ?? verdicts.find((it) => it.causeId !== undefined) ?? verdicts[0];
   const clusters = targetBundles.countClusters(bundles);
   return toMessageRollout(
-    unhealthy ?? { ...rollout, applied: true, failure: null, waitingFor: [], ...(clusters.total > 0 && { clusters }) },
+    worst ?? { ...rollout, applied: true, failure: null, waitingFor: [], ...(clusters.total > 0 && { clusters }) },
   );
 }

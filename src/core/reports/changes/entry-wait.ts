@@ -53,7 +53,7 @@ export function recordEntryWaits(
     if (!joinsLongWait && !shouldReportWait(wait, entry, rollout)) return entry;
     const { ready, total } = getEntryVerdict(entry, rollout).clusters;
     const state = { ...entry.state, wait, ready, total };
-    // The status of Fleet's own commit follows the rollout anyway.
+    // The status of Fleet's current commit is updated with the rollout anyway, so its entry needs no new version.
     return hasAppScope(rule) && entry.commit === rollout.key.commit
       ? { ...entry, state }
       : setEntryState(entry, state, ledger.version + 1);
@@ -77,6 +77,7 @@ function isWaiting(entry: Entry, rule: Rule): boolean {
   );
 }
 
+/** The earliest time for the first report of the entry's wait, or for the report of another cause. */
 function getDueMs({ state: { wait, ms, commit } }: Entry, { key, startedMs }: Rollout): number {
   if (wait !== undefined) return wait.ms + Math.max(slowStartMs, (wait.ms - ms) * pauseRatio);
   return (commit === key.commit ? Math.min(ms, startedMs) : ms) + slowStartMs;
@@ -86,10 +87,11 @@ function shouldReportWait({ reason, ms }: EntryWait, entry: Entry, rollout: Roll
   const reportedReason = entry.state.wait?.reason;
   const isPodFailure = entry.details.cause?.podFault !== undefined && isPodCause(reason);
   const wasPodFailure = isPodCause(reportedReason ?? "");
-  // A crashing Pod shows no failure between its crashes.
+  // A new Pod failure is reported immediately. Its end is not, because a crashing Pod shows no failure between its crashes.
   if (isPodFailure !== wasPodFailure) return isPodFailure;
-  const isOther = reportedReason === undefined || (reason !== "" && stripPodCounts(reason) !== stripPodCounts(reportedReason));
-  return isOther && ms >= getDueMs(entry, rollout);
+  const isNewReason =
+    reportedReason === undefined || (reason !== "" && stripPodCounts(reason) !== stripPodCounts(reportedReason));
+  return isNewReason && ms >= getDueMs(entry, rollout);
 }
 
 /** Describes what the entry waits for; undefined if its outcome is near, or Fleet's Job is about to write its bundles. */

@@ -40,7 +40,10 @@ export interface LedgerContext extends ReportContext {
   readonly now: number;
 }
 
-/** Updates the entries' states from the rollout of Fleet's current commit. null: a git query is pending. */
+/**
+ * Updates the entries' states from the rollout of Fleet's current commit. The ledger must be at that commit, and the order
+ * matters: successes and failures use the bundles that the match has found. null: a git query is pending.
+ */
 export function evaluateEntries(arrived: Ledger, context: LedgerContext): Ledger | null {
   const { rule, rollout, now } = context;
   const { targetBundles } = rollout;
@@ -143,17 +146,20 @@ function applySuccesses(ledger: Ledger, snapshot: TargetSnapshot, context: Ledge
   const { phase, targetBundles, clusters } = rollout;
   const isByBundle = usesBundleOutcomes(rule);
   // Every bundle looks ready while the GitRepo has no cluster.
-  const mayRunInPart = phase !== "ready" && isByBundle && clusters.total > 0;
-  // If every cluster runs the previous commit, the journal gives that commit its success.
-  const isShown = targetBundles?.isSettled === true || (rollout.failure?.kind === "job" && rollout.previous === undefined);
-  const part = mayRunInPart && isShown && targetBundles ? describePartialSuccess(targetBundles, ledger, context) : undefined;
-  if (phase !== "ready" && part === undefined) return ledger;
+  const maySucceedPartly = phase !== "ready" && isByBundle && clusters.total > 0;
+  // After a failed Job, the bundles that earlier Jobs wrote can still succeed. That is not needed if every cluster runs the
+  // previous commit (`rollout.previous`), because the journal then gives that commit its success.
+  const canEvaluateBundles =
+    targetBundles?.isSettled === true || (rollout.failure?.kind === "job" && rollout.previous === undefined);
+  const partial =
+    maySucceedPartly && canEvaluateBundles && targetBundles ? describePartialSuccess(targetBundles, ledger, context) : undefined;
+  if (phase !== "ready" && partial === undefined) return ledger;
   const rollbacks = classifyRollbacks(snapshot.commit, ledger, context);
   if (rollbacks === null) return null;
-  const success = { ...snapshot, ...part, targetBundles, isByBundle, getRollbackFrom: (from: string) => rollbacks.get(from) };
+  const success = { ...snapshot, ...partial, targetBundles, isByBundle, getRollbackFrom: (from: string) => rollbacks.get(from) };
   const ran = applySuccess(ledger, success, getNumberPrefix(rule));
   return isByBundle && getDestinationTraits(rule.config.type).keepsRow
-    ? recordLaterEdits(ran, part?.hasSettled, getNumberPrefix(rule))
+    ? recordLaterEdits(ran, partial?.hasSettled, getNumberPrefix(rule))
     : ran;
 }
 
@@ -164,6 +170,7 @@ function describePartialSuccess(
 ): Pick<SuccessSnapshot, "hasSettled" | "getOtherFailingApps"> {
   const hasRunOnItsClusters = (entry: Entry, name: string) =>
     getEntryHealthySinceMs(entry, byName.get(name)) + rule.timing.settleMs <= now;
+  // A bundle that no longer exists counts as ready, once it has left all clusters (`leaving`, below).
   const runsWithCommit = (entry: Entry, name: string) =>
     isSettled && ((byName.get(name)?.phase ?? "ready") === "ready" || hasRunOnItsClusters(entry, name));
   const runs = (entry: Entry, name: string) =>
@@ -222,7 +229,7 @@ function toFailureSnapshot(
   const { key, failure, previous, clusters } = rollout;
   const names = new Set(failure.clusters.map((it) => it.bundle));
   const failing = [...names].map((it) => whole.targetBundles?.byName.get(it));
-  const hasRunInOthers = ({ firstSuccess, bundles = [] }: Entry) =>
+  const hasRunInOtherBundles = ({ firstSuccess, bundles = [] }: Entry) =>
     firstSuccess !== undefined && bundles.length > 0 && !bundles.some((it) => names.has(it));
   const isOnClusters = usesBundleOutcomes(rule) && failure.kind === "cluster" && failing.length > 0;
   const { standingSinceMs: preexistingSinceMs, causeCommit, hasOpenChange = false } = failure;
@@ -231,11 +238,11 @@ function toFailureSnapshot(
     preexistingSinceMs,
     causeCommit,
     hasOpenChange,
-    // If every cluster runs the previous commit, that commit may soon count as deployed.
+    // If every cluster runs the previous commit, that commit may soon count as deployed, so only the current commit is blamed.
     onlyCommits: findUnappliedCommits(journal, rollout) ?? (previous?.hasSettled === false ? new Set([key.commit]) : undefined),
     failedNames: clusters.failedNames,
     isUnaffected: (entry) =>
-      isOnClusters && (hasRunInOthers(entry) || failing.every((it) => areChangedClustersHealthy(entry, it))),
+      isOnClusters && (hasRunInOtherBundles(entry) || failing.every((it) => areChangedClustersHealthy(entry, it))),
   };
 }
 

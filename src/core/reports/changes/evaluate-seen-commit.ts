@@ -24,6 +24,7 @@ export function evaluateSeenCommit(seenCommit: SeenCommit, moved: Ledger, contex
   const { commit } = seenCommit;
   const isCurrent = seenCommit === journal.commits.at(-1);
   const snapshot = createTargetSnapshot(rollout.clusters, { commit, ms: now });
+  // A per-app status need not wait for the rollout's outcome to show that the commit changes nothing.
   const isKnownEarly = isCurrent && hasAppScope(rule) && areChangesKnown(rollout);
   const isFinal = !isCurrent || rollout.phase !== "deploying" || isKnownEarly;
   const change = seenCommit.change ?? (isKnownEarly ? "none" : undefined);
@@ -56,7 +57,7 @@ function applyPastSuccess(
   const hasSettled = (it: Entry) => !usesBundleOutcomes(rule) || maySharePastSuccess(it, ledger, target);
   const success = { ...withAllClustersReady(snapshot), getRollbackFrom: () => undefined, hasSettled };
   const ran = ledger.runs === commit ? ledger : { ...applySuccess(ledger, success, getNumberPrefix(rule)), runs: commit };
-  // Until a commit is replaced, `when` may still accept its success.
+  // A skipped success is suppressed only now, because the rule's `when` could still accept it until the commit was replaced.
   const isFilteredOut = seenCommit.isSkipped === true && seenCommit.shows !== "ended";
   return isFilteredOut ? suppressEntryUpdates(ran, { commit, isFilteredOut }) : ran;
 }
@@ -96,8 +97,9 @@ interface CommitObservation extends Omit<ObservedChange, "change">, Pick<SeenCom
 function applyObservedChange(ledger: Ledger, { change, rule, isFinal, ...observed }: CommitObservation): Ledger {
   if (change === undefined || (change === "none" && !isFinal)) return ledger;
   const updated = assignImpacts(ledger, { ...observed, change });
-  // Under `unchanged: skip` such entries are never reported, and their files show that a rollback does not affect them. An entry
-  // that is already "unchanged" is kept, or its commit would be cited instead of it.
+  // Under `unchanged: skip`, an entry that changed nothing and has no file that may affect the GitRepo is dropped: it is never
+  // reported, and a rollback does not affect it. An entry that is already "unchanged" is kept, because a message would otherwise
+  // cite its commit in place of the entry.
   const isSkipped = ({ impact, location, state }: Entry) =>
     impact === "none" && !mayAffectGitRepo(location) && state.status !== "unchanged";
   // A per-app status needs the entry, as evidence that the commit changed nothing.

@@ -11,9 +11,14 @@ import type { ReceivedState } from "../../delivery/stream/received.ts";
 import { hasOnlyAppEvents } from "../../delivery/stream/reported-apps.ts";
 import type { MessageParams, ReportContext, FailureFocus } from "../context.ts";
 
+// A webhook posts one message for each reason of failure. If #1 breaks the app `shop`, and #2 later breaks `cart`, the second
+// message is only about `cart`. The apps that one message is about are its focus.
+
 type Sources = Pick<MessageParams, "rule" | "rollout" | "ledger" | "received">;
 
-/** Chooses the failed apps that a message names. undefined unless the rollout fails, and a webhook posts each failure. */
+/**
+ * Chooses the failed apps that a message names. undefined unless the rollout fails and the rule is a webhook without `perCommit`.
+ */
 export function selectFailureFocus({ rule: { config }, rollout, ledger, received }: Sources): FailureFocus | undefined {
   const { failure, key } = rollout;
   if (failure === null || !isWebhook(config) || config.perCommit === true) return undefined;
@@ -24,8 +29,8 @@ export function selectFailureFocus({ rule: { config }, rollout, ledger, received
   const quoted = isGitRepoFailure(failure) ? undefined : failed.find((it) => isQuoted(it, failure));
   const unreported = failed.find((it) => !reported.has(it.name));
   // A commit's own failure is reported first. Any other follows in a separate message.
-  const isOwnFirst = !isCommitReported && (failure.standingSinceMs === undefined || isGitRepoFailure(failure));
-  const first = isOwnFirst ? quoted : (unreported ?? quoted);
+  const isCommitFailureDue = !isCommitReported && (failure.standingSinceMs === undefined || isGitRepoFailure(failure));
+  const first = isCommitFailureDue ? quoted : (unreported ?? quoted);
   if (first === undefined) return { named: [], isAdditional: false, failing: [...reported] };
   if (rollout.bundles < 2) return { named: [], isAdditional: false, failing: [...new Set([...reported, first.name])] };
   const toReasonKey = ({ name, verdict }: FailedApp) =>
@@ -36,6 +41,7 @@ export function selectFailureFocus({ rule: { config }, rollout, ledger, received
   return { named, isAdditional, failing: [...new Set([...reported, ...named.map((it) => it.name)])] };
 }
 
+/** True if the rollout's failure quotes the error of this app. */
 function isQuoted({ name, verdict }: FailedApp, { clusters: [first], message }: Failure): boolean {
   return first === undefined ? verdict.failure?.message === message : first.bundle === name;
 }
@@ -62,7 +68,7 @@ export function pruneFailingBundles({ stream, rule, rollout }: ReportContext): r
 /** The pause between messages when many bundles fail one after the other, as on an unhealthy cluster. */
 const massFailurePauseMs = 60_000;
 
-/** The earliest time for the message about an additional failure. */
+/** The earliest time for the message about an additional failure; 0 if it need not wait. */
 export function getNextFailureDueMs({ stream, rule }: Omit<ReportContext, "rollout">, { failing }: FailureFocus): number {
   const lastMs = (rule.order === "every" ? stream.queue.at(-1)?.createdMs : undefined) ?? stream.lastSentMs;
   return failing.length > limits.namesInDescriptionMax + 1 ? lastMs + massFailurePauseMs : 0;

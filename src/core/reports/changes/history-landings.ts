@@ -34,7 +34,7 @@ export function collectHistoryLandings(
   const { listed, others } = selectUpdatedEntries(params);
   const updates = [...listed, ...others];
   // After a gap, Fleet's ids show the combined effect of all unlisted commits. Only a landing's files show its own effect.
-  const touches = (entry: Entry) =>
+  const affectsTarget = (entry: Entry) =>
     hasLedgerGap(params) ? mayAffectGitRepo(entry.location) : mayHaveChanged(entry) && !changesNoBundle(entry);
   // A commit without a change continues the previous rollout, so the history keeps that rollout's last change.
   const isQuiet = journal.commits.at(-1)?.change === "none" && !message.rollout.changed && !hasLedgerGap(params);
@@ -42,7 +42,8 @@ export function collectHistoryLandings(
   const ofBundles = selectBundleEntries(params);
   const unapplied = ledger.entries.filter((it) => it.state.jobError !== undefined && !isEntryAbsent(it));
   const pushed = [...new Set([...ofBundles, ...updates, ...unapplied, ...(last ? [last] : [])])].filter((it) => it.number === 0);
-  const untitled = pushed.filter((it) => touches(it) && graph.commitText?.(it.commit) === null).slice(-fetchedPushesMax);
+  const untitled = pushed.filter((it) => affectsTarget(it) && graph.commitText?.(it.commit) === null).slice(-fetchedPushesMax);
+  // Reading a commit's landing queues the query that also fetches its title. `map` queues all queries at once.
   const isQueryPending = untitled.map((it) => graph.landings("", it.commit)).includes("unknownYet");
   const lastPullRequests = resolvePullRequests(last ? [last] : [], graph);
   const matched = resolvePullRequests([...new Set([...ofBundles, ...unapplied])], graph);
@@ -65,7 +66,7 @@ export function collectHistoryLandings(
     const mergedMs = graph.commitText?.(commit)?.mergedMs;
     return number === 0 || mergedMs === undefined ? [] : [[commit, mergedMs] as const];
   });
-  const own = ledger.entries.filter((it) => it.commit === rollout.key.commit);
+  const ofCommit = ledger.entries.filter((it) => it.commit === rollout.key.commit);
   const landings = ofBundles.map((entry) => ({
     ...(matched.find((it) => it.number === entry.number) ?? toPush(entry)),
     state: entry.state,
@@ -78,7 +79,7 @@ export function collectHistoryLandings(
     pushes: updates.filter((it) => it.number === 0).map(toPush),
     lastChange: last && stripPullRequestState(lastPullRequests[0] ?? toPush(last)),
     mergedMs: Object.fromEntries(merges),
-    isCommitIdle: (own.length > 0 && !own.some(touches)) || undefined,
+    isCommitIdle: (ofCommit.length > 0 && !ofCommit.some(affectsTarget)) || undefined,
   };
 }
 

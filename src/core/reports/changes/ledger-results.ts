@@ -23,6 +23,7 @@ export function correctResultsByLedger(commitResults: readonly CommitResult[], {
   });
 }
 
+/** True for an open change that has never run, and for an outcome that is neither a success nor a rollback. */
 function isUnproven({ state, firstSuccess, impact }: Entry): boolean {
   return isEntryOpen(state)
     ? firstSuccess === undefined && impact !== "none"
@@ -34,9 +35,10 @@ export function listSkippedMergeResults(entries: readonly Entry[], { stream, rol
   const shown = new Map(stream.journal.commits.map((it) => [it.commit, it]));
   return entries.flatMap(({ number, commit, state }): readonly CommitResult[] => {
     const seenCommit = shown.get(commit);
-    // The journal provides the results of its own commits, but does not record that a change was restored. The `wait` command
-    // gives a push without a status the success of a later commit, and would miss its failure.
+    // A push (number 0) needs a result only if it failed and was replaced. The `wait` command gives a push without a status the
+    // success of a later commit, and would miss that failure.
     const needsResult = number !== 0 || (state.status === "changed" && !isEntrySuccessful(state));
+    // The journal provides the results of its own commits, but does not record that a change was restored.
     const isNew = seenCommit === undefined ? needsResult : showsNotDeployed(seenCommit) && isEntrySuccessful(state);
     const result = toCommitResult(state, rollout);
     return isNew && result !== undefined ? [{ commit, ...result, isRevised: true }] : [];

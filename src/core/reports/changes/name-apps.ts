@@ -29,10 +29,11 @@ export function nameMessageApps({ rollout: { changes } }: Message, sources: Sour
   const failing = rollout.phase === "failed" ? listFailingBundleNames(rollout) : [];
   const { bundles, count } =
     failing.length > 0 ? { bundles: failing, count: failing.length } : listChangedBundles(rollout, changes);
-  const isPart = rollout.bundles > 1 && bundles.length > 0 && bundles.length === count;
+  // The message gets its own cluster counts if the GitRepo has several bundles, and the list is neither empty nor truncated.
+  const hasOwnCounts = rollout.bundles > 1 && bundles.length > 0 && bundles.length === count;
   const filter: AffectedClusterFilter =
     rollout.phase === "failed" ? { only: "failing" } : { places: getChangedClusters(changes) };
-  const counts = isPart ? rollout.targetBundles?.countClusters(bundles, filter.places) : undefined;
+  const counts = hasOwnCounts ? rollout.targetBundles?.countClusters(bundles, filter.places) : undefined;
   const arrived = ledger.entries.filter(
     (it) => it.impact === "own" && (isEntryOpen(it.state) || it.state.commit === rollout.key.commit),
   );
@@ -67,6 +68,7 @@ function nameFailingApps(
   return {
     ...nameAppsWithClusters({ bundles, changes, only: "failing" }, sources),
     counts: { ready, total, ...(own && { failed: own.failed }) },
+    // The number 0 stands for the message's commit.
     landings: [...matched.map((it) => it.number), ...(isOfCommit ? [0] : [])],
   };
 }
@@ -149,6 +151,7 @@ export function listMessageStages({ event, rollout: { changes }, endsFailure }: 
   const found = isProblem
     ? listAffectedStages(failed, { only: "failing" }, rollout)
     : listAffectedStages(changed.bundles, { places: getChangedClusters(changes) }, rollout);
+  // The stages of a removed bundle, or of one that a truncated list omits, are not known.
   const isComplete = isProblem || (changed.count === changed.bundles.length && changes?.removedCount === 0);
   return found.length > 0 && isComplete ? listDistinctStages(found) : all;
 }

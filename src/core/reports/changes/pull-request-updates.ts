@@ -40,14 +40,16 @@ export function hasLedgerUpdates({ rule, rollout, ledger, received }: UpdateSour
   const { repeatsMessage, keepsRow } = getDestinationTraits(rule.config.type);
   // If the whole GitRepo is about to succeed, the new states wait for that success, so that one message reports them all.
   if (rollout.confirming) return false;
+  // During a rollout, a comment reports an entry as soon as the entry's own bundles have something to report.
   if (rollout.phase === "deploying" && !hasAppScope(rule))
     return keepsRow && ledger.entries.some((it) => it.version > received.reportedVersion && hasOwnOutcome(it));
   if (rollout.phase === "failed" && !showsEntryStatus(rule)) return false;
+  // A webhook lists a pull request only once, with its first success, so later states are no update for it.
   const getVersion = (it: Entry) => (repeatsMessage ? (it.firstSuccess?.version ?? 0) : it.version);
   return ledger.entries.some((it) => getVersion(it) > received.reportedVersion && it.impact === "own" && isEntryReportable(it));
 }
 
-/** True if the entry's bundles have an outcome, which need not wait for that of their GitRepo. */
+/** True if the entry has a crash warning, a wait, or an outcome of its bundles. None of these waits for the GitRepo's outcome. */
 function hasOwnOutcome({ bundles = [], state }: Entry): boolean {
   if (state.crash !== undefined || state.wait !== undefined) return true;
   return bundles.length > 0 && (isEntryOpen(state) ? state.failure !== undefined : state.isRevertPending !== true);

@@ -35,6 +35,7 @@ export function selectUpdatedEntries(params: MessageParams): {
 function belongsToOutcome({ state, isFilteredOut }: Entry, { rollout, rolledBackFrom }: MessageParams): boolean {
   const matchesPhase = rollout.phase === "ready" ? !isEntryOpen(state) : isEntryOpen(state);
   if (state.commit !== rollout.key.commit || isFilteredOut === true || !matchesPhase) return false;
+  // A rollback returns to a commit that ran before. The states from that earlier run do not belong to this outcome.
   return rolledBackFrom === "" || state.ms >= rollout.startedMs;
 }
 
@@ -62,6 +63,7 @@ function selectListedEntries(
       (it) => it.state.status === "open" && mayHaveChanged(it) && !changesNoBundle(it) && !isUnaffectedByCause(it, rollout),
     );
   const isPreexisting = rollout.failure?.standingSinceMs !== undefined;
+  // An entry counts if it got its state with this commit. For a new failure, so does one that may have changed any bundle.
   const affected = present.filter(
     ({ state, bundles }) => (!isPreexisting && bundles === undefined) || state.commit === rollout.key.commit,
   );
@@ -70,7 +72,8 @@ function selectListedEntries(
 }
 
 /**
- * True if only other bundles have a Pod failure. That is reported immediately, but not to a pull request whose Pods are starting.
+ * True if the rollout has a Pod failure, but none of the entry's bundles has a problem. A Pod failure is reported immediately,
+ * but not to a pull request whose own Pods are only starting.
  */
 function isUnaffectedByCause({ bundles }: Entry, rollout: Rollout): boolean {
   const own = bundles?.flatMap((it) => rollout.targetBundles?.byName.get(it) ?? []);

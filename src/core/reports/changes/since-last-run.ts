@@ -11,6 +11,9 @@ import { type LastRun, applyBundleDiff } from "../../delivery/stream/last-run.ts
 import type { MessageParams } from "../context.ts";
 import { listBundlesOnTarget, addValueTagImages } from "./versions.ts";
 
+// `Journal.lastRun` records the target's bundles as they last ran. A message compares Fleet's bundles with that record, to list
+// what the rollout adds, changes and removes.
+
 /**
  * Copies `lastRun` from a stream's journal, `before`, into the next one, and updates it. Returns the same journal if it is
  * unchanged.
@@ -103,6 +106,7 @@ function recordPartialRun(run: LastRun, { phase, key, targetBundles }: Rollout):
   const ran = [...byName.values()].filter(
     (it) => it.phase === "ready" && it.isOnTarget && it.facts.revision !== revisions.get(it.facts.name),
   );
+  // An empty revision records a removed bundle.
   const removed = [...revisions].filter(([name, revision]) => revision !== "" && !byName.has(name) && !leaving.has(name));
   if (ran.length + removed.length === 0) return run;
   const bundles = [
@@ -127,6 +131,7 @@ function mergePartialRun(run: LastRun, commit: string): LastRun {
 
 function computeChanges({ bundles, touched, changes }: LastRun, rollout: Rollout): LastRun["changes"] {
   const { targetBundles } = rollout;
+  // `touched` is absent until another commit comes, so the stored changes are still those of Fleet's commit.
   if (touched === undefined) return changes;
   if (bundles === undefined || targetBundles === undefined) return undefined;
   return isCommitFullyShown(rollout) ? computeChangesSince({ bundles, touched }, targetBundles.byName) : undefined;

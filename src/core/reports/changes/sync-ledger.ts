@@ -45,7 +45,10 @@ function resetToRunningCommit(ledger: Ledger, { runs }: Journal): Ledger {
   return ledger.commit === runs ? ledger : { ...ledger, commit: runs, runs, entries: [], tags: undefined, bundles: undefined };
 }
 
-/** Converts pushes into the pull requests that the host linked late. After a restart, only the newest push is queried. */
+/**
+ * Converts pushes into the pull requests that the host linked late. The links are read from a cache, which is empty after a
+ * restart. `isRecent` has the host queried again, and is set only for a recent push at the ledger's commit.
+ */
 function linkLateLandings(ledger: Ledger, { graph, now }: LedgerContext): Ledger {
   return ledger.entries.reduce((linked, { number, commit, state }) => {
     const isRecent = commit === ledger.commit && (state.status === "open" || now - state.ms < limits.commitUnknownForNowMs);
@@ -81,10 +84,12 @@ function recordEntryDetails(ledger: Ledger, context: LedgerContext): Ledger {
 }
 
 /** Starts at the ledger's own commit, or at an earlier one that has since been proven to run everywhere. */
-function listUnprocessedCommits({ commit, runs }: Ledger, { commits, runs: running }: Journal): readonly SeenCommit[] {
-  if (commit === "") return commits;
-  const isProvenToRun = (it: SeenCommit) => it.commit === running && running !== runs && it.outcome === "ran";
-  const first = commits.findIndex((it) => it.commit === commit || isProvenToRun(it));
+function listUnprocessedCommits(ledger: Ledger, journal: Journal): readonly SeenCommit[] {
+  const { commits } = journal;
+  const isNewLedger = ledger.commit === "";
+  if (isNewLedger) return commits;
+  const hasUnappliedSuccess = (it: SeenCommit) => it.commit === journal.runs && it.outcome === "ran" && it.commit !== ledger.runs;
+  const first = commits.findIndex((it) => it.commit === ledger.commit || hasUnappliedSuccess(it));
   // A journal from an earlier release may not contain the ledger's commit. Its other commits may be older than that.
   return first === -1 ? commits.slice(-1) : commits.slice(first);
 }
@@ -94,21 +99,27 @@ function moveLedgerTo(seenCommit: SeenCommit, ledger: Ledger, context: LedgerCon
   const { stream, rule, rollout, journal, graph, now } = context;
   const isCurrent = seenCommit === journal.commits.at(-1);
   const isDeploying = isCurrent && rollout.phase === "deploying";
-  const countsWithNextCommit = !isCurrent && seenCommit.change === undefined && !hasCommitRun(seenCommit) && ledger.commit !== "";
+  const isNewLedger = ledger.commit === "";
+  // Fleet replaced this commit before it showed what the commit changes, so those changes show with the next commit.
+  const countsWithNextCommit = !isCurrent && seenCommit.change === undefined && !hasCommitRun(seenCommit) && !isNewLedger;
   if (countsWithNextCommit || (isDeploying && isSkippedForNow(seenCommit, ledger, context))) return "later";
   const found = findLandingsDelta(ledger.commit, seenCommit.commit, graph);
   if (found === "unknownYet") return null;
-  // A destination on the git host may still be granted access, and then gets all the landings that it missed. So the ledger gives
-  // them up only once the success was reported without them.
+  const isUnlisted = found === "unknownEver";
+  // If the host does not list the landings, the ledger finally moves on without them. A destination on the git host may still be
+  // granted access, and then gets all the landings that it missed. So its ledger waits until the success was reported.
   const mayGiveUp = isOnHost(rule.config) ? hasCommitRun(seenCommit) && isDeliveredOrSkipped(seenCommit) : !isDeploying;
-  if (found === "unknownEver" && !mayGiveUp) return "later";
+  if (isUnlisted && !mayGiveUp) return "later";
+
   const moveContext = { locate: createFileLocator(graph.layout), numberPrefix: getNumberPrefix(rule) };
-  const delta = found === "unknownEver" ? { gained: [], lost: [], isExact: false } : found;
+  const delta = isUnlisted ? { gained: [], lost: [], isExact: false } : found;
   const tags = accumulateTagEdits(ledger.tags, delta, moveContext.locate);
   const to = createTargetSnapshot(rollout.clusters, { commit: seenCommit.commit, ms: now });
   const arrived = advanceLedger({ ...ledger, ...(tags && { tags }) }, { ...delta, to }, moveContext);
-  const next = ledger.commit === "" ? clearInitialUnrelated(arrived, to, context) : arrived;
-  const hasGap = found === "unknownEver" || ledger.commit === "";
+  const next = isNewLedger ? clearInitialUnrelated(arrived, to, context) : arrived;
+
+  // Landings without an entry may have changed the bundles, so the stored bundles can no longer be compared with Fleet's.
+  const hasGap = isUnlisted || isNewLedger;
   const trimOptions = {
     now,
     reportedVersion: stream.reportedVersion,
@@ -131,7 +142,10 @@ function isSkippedForNow(seenCommit: SeenCommit, ledger: Ledger, context: Ledger
   return rule.unchanged === "skip" && seenCommit.change !== "some" && !mayHaveUpdates && !isJobSlow(context);
 }
 
-/** The landings that are gained and lost on the way from `base` to `head`. */
+/**
+ * The landings that are gained and lost on the way from `base` to `head`. `base` is "" for a new ledger. The `root` of a list is
+ * the commit on which its first landing is based, or the range's newest commit if the list is empty.
+ */
 function findLandingsDelta(base: string, head: string, graph: CommitGraph): LandingsDelta | "unknownYet" | "unknownEver" {
   const gained = graph.landings(base, head);
   if (typeof gained === "string") return gained;
@@ -140,8 +154,10 @@ function findLandingsDelta(base: string, head: string, graph: CommitGraph): Land
   if (lost === "unknownYet") return lost;
   if (lost === "unknownEver") return { gained: gained.landings, lost: [], isExact: false };
   const delta = { gained: gained.landings, lost: lost.landings, isExact: lost.root === gained.root };
-  const isShorter = gained.root !== head || lost.root !== base;
-  if (delta.isExact || !isShorter || gained.root === "" || lost.root === "") return delta;
+  // If both lists are empty, the recursive call below would get the same two commits, and would never end.
+  const areBothEmpty = gained.root === head && lost.root === base;
+  const hasBothRoots = gained.root !== "" && lost.root !== "";
+  if (delta.isExact || areBothEmpty || !hasBothRoots) return delta;
   // The lists begin at different commits if Fleet was pinned into a merged branch. The delta between those two closes the gap.
   const between = findLandingsDelta(lost.root, gained.root, graph);
   if (between === "unknownYet") return between;
@@ -155,8 +171,11 @@ function suppressLegacyUpdates(
   { stream, rule, rollout, journal }: LedgerContext,
 ): Ledger {
   const suppressed = isDeliveredOrSkipped(seenCommit) ? suppressEntryUpdates(ledger, { commit: seenCommit.commit }) : ledger;
+  // The outcome of a replaced commit cannot change any more. `isResumed` stays set for the commits that follow.
   if (seenCommit !== journal.commits.at(-1)) return suppressed;
+  // The current commit has no outcome to compare yet.
   if (rollout.phase === "deploying") return ledger;
-  const hasFailed = predictReceived(stream, rule).hasOpenFailure;
-  return { ...(hasFailed === (rollout.phase === "failed") ? suppressed : ledger), isResumed: undefined };
+  // If the commit has failed or recovered since the old version reported it, its states are new and must be reported.
+  const showsSameOutcome = predictReceived(stream, rule).hasOpenFailure === (rollout.phase === "failed");
+  return { ...(showsSameOutcome ? suppressed : ledger), isResumed: undefined };
 }

@@ -15,14 +15,16 @@ export function findUnappliedCommits(
   if (applied || targetBundles === undefined) return undefined;
   // A Job that fails halfway has labelled some Bundles, so the oldest label counts.
   const labels = new Set([...targetBundles.byName.values()].map((it) => it.record.commit ?? key.commit));
-  const last = commits.findIndex((it) => labels.has(it.commit));
-  if (last === -1 && (labels.size === 0 || commits.length < unmarkedSeenCommitsMax)) return undefined;
-  return new Set([...commits.slice(last + 1).map((it) => it.commit), key.commit]);
+  const appliedIndex = commits.findIndex((it) => labels.has(it.commit));
+  // A full journal may have dropped the applied commit. All the commits that it still has are then unapplied.
+  const mayHaveDroppedApplied = labels.size > 0 && commits.length >= unmarkedSeenCommitsMax;
+  if (appliedIndex === -1 && !mayHaveDroppedApplied) return undefined;
+  return new Set([...commits.slice(appliedIndex + 1).map((it) => it.commit), key.commit]);
 }
 
 /**
- * An earlier commit that has no outcome yet does not share the failure of one that Fleet could not apply. The clusters still have
- * it, so it waits until it runs there, or fails there.
+ * An earlier commit that has no outcome yet does not share the failure of a commit that Fleet could not apply. The clusters still
+ * have the earlier commit, so its result is "waiting" until it runs or fails there.
  */
 export function excludeAppliedFromBlame(
   commitResults: readonly CommitResult[],
@@ -32,6 +34,7 @@ export function excludeAppliedFromBlame(
   if (unapplied === undefined || rollout.key.commit === journal.runs) return commitResults;
   return commitResults.flatMap((it) => {
     if (it.result !== "failed" || it.hasFailed === true || unapplied.has(it.commit)) return it;
+    // An app fails on the clusters, so the result stays "failed". It is the own failure of the last commit that Fleet applied.
     if (listFailedApps(rollout).length > 0)
       return it.commit === rollout.targetBundles?.appliedBefore ? { ...it, hasFailed: true } : it;
     const { shows } = journal.commits.find((seenCommit) => seenCommit.commit === it.commit) ?? {};

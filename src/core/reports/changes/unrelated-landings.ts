@@ -16,13 +16,17 @@ import { findUnappliedCommits } from "./unapplied.ts";
 
 type Context = Pick<MessageParams, "rule" | "rollout" | "journal">;
 
-/** Marks the landing of a ledger's first commit as "unchanged", unless it has files in the GitRepo's folders. */
+/** Sets the landing of a ledger's first commit to "unchanged", if its files show that it is unrelated to the GitRepo. */
 export function clearInitialUnrelated(ledger: Ledger, snapshot: TargetSnapshot, context: Context): Ledger {
-  // A file outside all apps may be shared. That is too little evidence to cite its author, but too much to write "No changes".
-  const skipsUnchanged = context.rule.unchanged === "skip" || isWebhook(context.rule.config);
-  const staysUnreported = (it: Entry) => skipsUnchanged && it.pendingMatch?.folders.includes(anyFolder) === false;
-  const isUnrelated = (it: Entry) => (it.location === "unclear" ? staysUnreported(it) : !mayAffectGitRepo(it.location));
-  return marksWholeGitRepo(context) ? ledger : markUnchanged(ledger, snapshot, isUnrelated);
+  if (reportsWholeGitRepo(context)) return ledger;
+  // The GitRepo may or may not read a file outside all apps (location "unclear"). A message should not cite the author of such a
+  // landing, but "No changes" on its pull request could be false. So the landing counts as unrelated only where that text is not
+  // written: under `unchanged: skip`, and for a webhook.
+  const writesNoChanges = context.rule.unchanged !== "skip" && !isWebhook(context.rule.config);
+  const hasKnownFolders = (it: Entry) => it.pendingMatch?.folders.includes(anyFolder) === false;
+  const isUnrelated = (it: Entry) =>
+    it.location === "unclear" ? !writesNoChanges && hasKnownFolders(it) : !mayAffectGitRepo(it.location);
+  return markUnchanged(ledger, snapshot, isUnrelated);
 }
 
 /** True while a GitRepo can deploy nothing, and in the attempt after a failed Job, whose ids also include the blocked changes. */
@@ -30,6 +34,7 @@ export function isOrWasBlocked(rollout: MessageParams["rollout"]): boolean {
   return isBlocked(rollout) || rollout.clusters.total === 0 || rollout.followsFailedJob === true;
 }
 
+/** True if Fleet's controller is stalled, or if a failure such as that of its Job keeps Fleet from applying the commit. */
 function isBlocked(rollout: MessageParams["rollout"]): boolean {
   return rollout.failure?.isStall === true || (!rollout.applied && getBlockingFailure(rollout) !== null);
 }
@@ -39,20 +44,26 @@ function isPresumedFix({ rollout, journal }: Context): boolean {
   return journal.commits.at(-1)?.isRecovery === true && !rollout.changed;
 }
 
-/** Marks clearly unrelated landings as "unchanged", if they arrive while the GitRepo is blocked, or as a failure recovers. */
+/**
+ * Sets the landings whose files cannot affect the GitRepo to "unchanged", if they arrive while the GitRepo is blocked, or as a
+ * failure recovers. `snapshot.commit` is Fleet's current commit, or an earlier commit of the journal.
+ */
 export function clearUnrelatedWhileBlocked(ledger: Ledger, snapshot: TargetSnapshot, context: Context): Ledger {
   const { rollout, journal } = context;
   const arrivedWhileBlocked =
     snapshot.commit === rollout.key.commit
       ? isOrWasBlocked(rollout) || isPresumedFix(context)
       : isBlocked(rollout) && findUnappliedCommits(journal, rollout)?.has(snapshot.commit) === true;
-  return arrivedWhileBlocked && !marksWholeGitRepo(context)
+  return arrivedWhileBlocked && !reportsWholeGitRepo(context)
     ? markUnchanged(ledger, snapshot, (it) => !mayAffectGitRepo(it.location))
     : ledger;
 }
 
-/** True if a commit's mark covers more than its own files: the whole GitRepo, or a pinned release. */
-function marksWholeGitRepo({ rule, rollout }: Context): boolean {
+/**
+ * True if the rule puts a status on a commit that covers the whole GitRepo, or a pinned release. The commit's own files then do
+ * not decide whether it is unchanged.
+ */
+function reportsWholeGitRepo({ rule, rollout }: Context): boolean {
   return getDestinationTraits(rule.config.type).marksCommits && (!hasAppScope(rule) || rollout.gitRepo.revision !== "");
 }
 
