@@ -20,6 +20,10 @@ export function mapFieldNames<const Table extends Names>(table: Table) {
   };
 }
 
+/** Returns `value` itself if it has none of the fields. That is the usual case, and every save serializes every stream. */
 function renameFields(value: object, names: ReadonlyMap<string, string>): object {
-  return Object.fromEntries(Object.entries(value).map(([name, field]) => [names.get(name) ?? name, field]));
+  if (![...names.keys()].some((it) => it in value)) return value;
+  const renamed: Record<string, unknown> = {};
+  for (const name in value) renamed[names.get(name) ?? name] = (value as Record<string, unknown>)[name];
+  return renamed;
 }
