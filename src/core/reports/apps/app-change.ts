@@ -159,17 +159,23 @@ function detectSuccess(
   const endsProblem = endsAlert || endsWarning;
   const endsProgress = reported?.underWay !== undefined;
   if (!isNew && !endsProblem && !endsProgress) return undefined;
-  const isRolledBack = getDeployedEvent(context) === "AppRolledBack" && isReplaced;
-  const event = endsProblem && !isNew && !isRolledBack ? "AppRecovered" : getDeployedEvent(context);
+  // Without new content, the end of a problem is a recovery, unless a rollback has replaced the problem's content.
+  const isFixedByRollback = getDeployedEvent(context) === "AppRolledBack" && isReplaced;
+  const isOnlyRecovery = endsProblem && !isNew && !isFixedByRollback;
+  const event = isOnlyRecovery ? "AppRecovered" : getDeployedEvent(context);
   const change = explainRecovery(newAppChange(event, compared, context), compared, context);
   const entries = context.getEntries(bundle.facts.name);
-  // If the alert stays open after this success, its later recovery must not be reported as a return to a previous version.
+  // If the alert stays open after this success, `versions` is dropped. Otherwise `explainRecovery` would later find that the
+  // versions differ, and could report the recovery as a return to a previous version.
   const failure = endsAlert ? undefined : reported?.failure && { ...reported.failure, versions: undefined };
   const ended = { underWay: undefined, warning: undefined, isReduced: undefined, failure };
   const after = { ...change.after, ran: bundle.facts, landings: listPresentLandingIds(entries), ...ended };
   const rolledBack = entries.filter((it) => it.lastPresentIn === context.stream.apps?.rolledBackFrom);
   return { ...change, after, ...(event === "AppRolledBack" && { entries: rolledBack, changedBy: "" }) };
 }
+
+/** The `underWay.cause` of a rollout that is reported as AppDeploying. Any other cause belongs to an AppWaiting. */
+const notSlow = "";
 
 /** AppDeploying or AppWaiting for an app whose new content is rolling out. Each is recorded only if the rule subscribes to it. */
 function detectProgress(compared: ComparedApp, context: AppReportContext): AppChange | undefined {
@@ -178,10 +184,10 @@ function detectProgress(compared: ComparedApp, context: AppReportContext): AppCh
   if (!isContentKnown(bundle, context) || isRetryOfFailure(compared, context)) return undefined;
   const fingerprint = bundle.facts.revision;
   const verdict = health.commitVerdict;
-  // undefined: nothing was reported about this content. "": AppDeploying was reported. Otherwise AppWaiting had this cause.
+  // undefined if nothing was reported about this content.
   const reportedCause = reported?.underWay?.stamp === fingerprint ? reported.underWay.cause : undefined;
   const cause = getWaitCause(verdict, reportedCause, context);
-  const event = cause === "" ? "AppDeploying" : "AppWaiting";
+  const event = cause === notSlow ? "AppDeploying" : "AppWaiting";
   if (cause === reportedCause || !context.appRecords.rule.events.has(event)) return undefined;
   const change = newAppChange(event, compared, context);
   const timing = event === "AppDeploying" && !context.targetBundles.isComplete ? "early" : "due";
@@ -199,13 +205,13 @@ function isRetryOfFailure({ bundle, reported }: ComparedApp, { isForced }: AppRe
   return isForced || parseBundleRevision(reported.failure.stamp).revision === bundle.facts.revision;
 }
 
-/** Why the app's rollout is slow: a Pod failure, or else the cause that was reported, or else "slow". "" if it is not slow. */
+/** Why the app's rollout is slow: a Pod failure, or else the cause that was reported, or else "slow" or `notSlow`. */
 function getWaitCause(
   verdict: Rollout | undefined,
   reportedCause: string | undefined,
   { appRecords, timer }: AppReportContext,
 ): string {
-  if (!appRecords.rule.events.has("AppWaiting")) return reportedCause ?? "";
+  if (!appRecords.rule.events.has("AppWaiting")) return reportedCause ?? notSlow;
   const isSlow = verdict?.phase === "deploying" && timer.hasPassed(getSlowFromMs(verdict));
-  return verdict?.causeId || reportedCause || (isSlow ? "slow" : "");
+  return verdict?.causeId || reportedCause || (isSlow ? "slow" : notSlow);
 }

@@ -25,7 +25,7 @@ import { wholeGitRepo } from "../../verdict/empty-values.ts";
  */
 export function detectAppRemoval(before: RecordInStream, context: AppReportContext): AppChange | undefined {
   const { rollout, targetBundles, isAdmitted } = context;
-  const { identity, clusterStage = "", isGone, landings } = before.record;
+  const { identity, isGone, landings } = before.record;
   const { byName, isSettled } = targetBundles;
   if (isGone === true || identity.bundle === wholeGitRepo) return undefined;
   // While the order of Fleet's commit is unknown, the app may only be missing from an outdated commit.
@@ -33,12 +33,7 @@ export function detectAppRemoval(before: RecordInStream, context: AppReportConte
   const bundle = byName.get(identity.bundle);
   const isInOtherStage = bundle?.isOnTarget === true && bundle.isKnown && !targetBundles.leaving.has(identity.bundle);
   if (!isInOtherStage && !hasLeftTarget(identity.bundle, rollout)) return undefined;
-  const runsAsOtherBundle = () =>
-    [...byName.values()].some((it) => it.isOnTarget && it.isChanged && isSameApp(context.getIdentity(it.record), identity));
-  const isStageEmpty = isInOtherStage && rollout.stages?.hasCluster(clusterStage) !== true;
-  // Nothing was uninstalled if the app's folder has moved, or if its clusters are now in another stage or target.
-  const isStillInstalled =
-    bundle === undefined ? runsAsOtherBundle() : isStageEmpty || isRemovedWithoutBundleChange(bundle, before.record);
+  const isStillInstalled = isAppStillInstalled(before.record, { bundle, isInOtherStage }, context);
   const findMove = (entry: Entry) => findFolderMove(entry, { gitRepo: rollout.gitRepo.name, bundle: identity.bundle });
   // If Fleet's Job fails for the move, no landing is matched to any bundle.
   const moving = context.stream.ledger.entries.filter((it) => findMove(it) !== undefined);
@@ -57,9 +52,21 @@ export function detectAppRemoval(before: RecordInStream, context: AppReportConte
   };
 }
 
-/** True if no commit has removed the app from its clusters, so the clusters themselves must have left the stage or target. */
-function isRemovedWithoutBundleChange({ facts, isUntargeted }: TargetBundle, { ran }: ReportedAppRecord): boolean {
-  return isUntargeted || facts.revision === ran?.revision;
+/** True if the app has left the record's stage or target although Fleet has uninstalled nothing. */
+function isAppStillInstalled(
+  { identity, clusterStage = "", ran }: ReportedAppRecord,
+  { bundle, isInOtherStage }: { bundle: TargetBundle | undefined; isInOtherStage: boolean },
+  { rollout, targetBundles, getIdentity }: AppReportContext,
+): boolean {
+  // The Bundle is gone. If the app's folder has only moved, the app now runs as another bundle.
+  if (bundle === undefined)
+    return [...targetBundles.byName.values()].some(
+      (it) => it.isOnTarget && it.isChanged && isSameApp(getIdentity(it.record), identity),
+    );
+  // The record's stage has no clusters left, and the app runs in another stage.
+  if (isInOtherStage && rollout.stages?.hasCluster(clusterStage) !== true) return true;
+  // If no commit has removed the app from its clusters, the clusters themselves must have left the stage or target.
+  return bundle.isUntargeted || bundle.facts.revision === ran?.revision;
 }
 
 function isSameApp(one: AppIdentity, other: AppIdentity): boolean {

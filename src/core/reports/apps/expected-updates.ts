@@ -32,10 +32,12 @@ export function computeSharedCause(
   { namespace, repo }: Pick<MessageGitRepo, "namespace" | "repo">,
 ): string {
   const { event, cause, before, entries, details, context } = change;
+  // Recoveries belong together if their failures had one cause, and the same landings, or none, have fixed them.
   if (event === "AppRecovered") {
     const fix = entries.length === 0 ? [] : [parseRepositoryKey(repo), entries.map(getEntryId)];
     return computeReceiverKey(rule, namespace, [event, before?.record.failure?.cause, fix]);
   }
+  // No commit is the cause, so the key omits the repository.
   if (details?.isLater === true || details?.server !== undefined) return computeReceiverKey(rule, namespace, [event, cause]);
   return computeReceiverKey(rule, namespace, [event, parseRepositoryKey(repo), cause || context?.rollout.key.commit]);
 }
@@ -79,6 +81,7 @@ export function publishExpectedUpdates(context: AppReportContext, { instances, u
   setForecast(stream, { ...getBranchPosition(context), expected: Object.fromEntries(entries) });
 }
 
+/** How far the GitRepo has got on its branch, and whether it will soon get further. */
 function getBranchPosition({ stream, rollout, targetBundles, appRecords }: AppReportContext): Omit<UpdateForecast, "expected"> {
   const { gitRepo, key } = rollout;
   const { isWritten, isComplete, isSettled } = targetBundles;
@@ -100,6 +103,7 @@ interface PossibleUpdate {
   readonly isLikely: boolean;
 }
 
+/** The events that an unready app may have next. They are likely if one of its clusters already shows a symptom. */
 function listPossibleUpdates({ bundle, context }: AppInstance): readonly PossibleUpdate[] {
   if (bundle.phase === "ready") return [];
   const compared = compareApp(bundle, context);
@@ -112,12 +116,11 @@ function listPossibleUpdates({ bundle, context }: AppInstance): readonly Possibl
   const isHealthyEverywhere = clusters.every((it) => it.okMs !== Infinity);
   const mayFail = hasSymptom || (isUnderWay && !isHealthyEverywhere);
   const hasNewProblem = bundle.problem?.isPreexisting === false;
+  // An app that has already failed is reported again only for new content, or if the failure has spread.
+  const isNewFailure = () => reported?.failure === undefined || isUnderWay || hasSpread(reported.failure, bundle, unhealthyCount);
   const table: readonly (readonly [AppEvent, boolean])[] = [
     [getDeployedEvent(context), isUnderWay && !hasNewProblem],
-    [
-      "AppFailed",
-      mayFail && (reported?.failure === undefined || isUnderWay || hasSpread(reported.failure, bundle, unhealthyCount)),
-    ],
+    ["AppFailed", mayFail && isNewFailure()],
     ["AppWarning", (mayFail || isReduced(bundle)) && mayWarn(compared, context)],
     ["AppRecovered", reported?.failure !== undefined && isAppUnsettled(reported)],
   ];
@@ -127,7 +130,7 @@ function listPossibleUpdates({ bundle, context }: AppInstance): readonly Possibl
   );
 }
 
-/** The recovery of a blocked GitRepo, or the start of a stall. */
+/** The recovery of a blocked GitRepo, or the start of a stall, in which Fleet's controller does not process the Bundles. */
 function listPossibleGitRepoUpdates({ appRecords, targetBundles, rollout }: AppReportContext): readonly PossibleUpdate[] {
   const before = appRecords.byKey.get(wholeGitRepo);
   const expected = { before, timing: "expected", entries: [], changedBy: "" } as const;

@@ -16,6 +16,9 @@ import { findFailedServer } from "../../fleet/errors/job-error.ts";
 import { toShortHash } from "../../fleet/short-hash.ts";
 import { fingerprintError } from "../../message/errors/error-fingerprint.ts";
 
+// Reports a failure that blocks all apps of a GitRepo, as one alert. For example, #12 breaks a `fleet.yaml`, so Fleet's Job fails
+// and no Bundle is updated. The alert is sent once with #12 as its culprit, and again only if another commit breaks the Job too.
+
 /** The prefix of `AppChange.cause` in every change that is about the whole GitRepo. */
 const causePrefix = "GitRepo";
 
@@ -58,21 +61,14 @@ function detectGitRepoFailure(
   context: AppReportContext,
 ): AppChange | undefined {
   const { rollout } = context;
-  const { ledger } = context.stream;
   const reported = getOpenAlertRecord(before);
-  const fingerprint = getFailureFingerprint(failure, context);
-  const isBrokenByOtherCommit = fingerprint !== noCauseCommit && fingerprint !== reported?.failure?.stamp;
+  const breakingCommit = getBreakingCommit(failure, context);
+  const isBrokenByOtherCommit = breakingCommit !== noCauseCommit && breakingCommit !== reported?.failure?.stamp;
   if (reported !== undefined && !isBrokenByOtherCommit) return undefined;
-  const blocking = ledger.entries.filter(isBlamedForJob);
-  const unreported = blocking.filter((it) => reported?.landings.includes(getEntryId(it)) !== true);
-  const isBlameless = isNoChangeToBlame(ledger, rollout);
-  const isBlameKnown = isBlameless || (blocking.length > 0 && ledger.commit === rollout.key.commit);
-  // The Job's error also changes when one of several broken folders is fixed, or a server returns a different response.
-  const isSameBlame = isBlameless ? reported?.landings.length === 0 : unreported.length === 0;
-  if (isBlameKnown && isSameBlame) return undefined;
-  // Until the ledger has caught up, the landings of the commit that broke the Job are used as the culprits.
-  const entries =
-    isBlameKnown || unreported.length > 0 ? unreported : findEntriesIntroducedBy(fingerprint || rollout.key.commit, context);
+  const blamed = context.stream.ledger.entries.filter(isBlamedForJob);
+  const culprits = findCulpritsToReport({ blamed, reported, breakingCommit }, context);
+  if (culprits === "alreadyReported") return undefined;
+  const { entries, changedBy } = culprits;
   const apps = listUnreadableApps(entries, context);
   const identity = reported === undefined ? selectBlamedApp(apps, context) : reported.identity;
   const { cause, server } = computeFailureCause(failure, { entries, identity });
@@ -81,18 +77,48 @@ function detectGitRepoFailure(
     cause,
     ...(server !== undefined && { details: { server } }),
     entries,
-    changedBy: isBlameKnown ? "" : fingerprint,
+    changedBy,
     event: "AppFailed",
     after: buildNextRecord(before, {
       identity,
       stages: getBlockedStages(context),
-      landings: blocking.map(getEntryId),
-      failure: { harm: "blocked", stamp: fingerprint, cause },
+      landings: blamed.map(getEntryId),
+      failure: { harm: "blocked", stamp: breakingCommit, cause },
     }),
     timing: "due",
     verdict: rollout,
     names: apps.length > 0 ? apps.map((it) => it.name) : undefined,
   };
+}
+
+interface JobBlame {
+  /** The ledger's entries that are blamed for the failed Job. */
+  readonly blamed: readonly Entry[];
+  /** The record of the open alert. Its `landings` are those that were blamed when it was sent. */
+  readonly reported: ReportedAppRecord | undefined;
+  readonly breakingCommit: string;
+}
+
+/**
+ * The landings and the commit that the message cites. A different error alone is no reason for a message: the Job's error also
+ * changes when one of several broken folders is fixed, or a server returns a different response.
+ */
+function findCulpritsToReport(
+  { blamed, reported, breakingCommit }: JobBlame,
+  context: AppReportContext,
+): Pick<AppChange, "entries" | "changedBy"> | "alreadyReported" {
+  const { rollout } = context;
+  const { ledger } = context.stream;
+  const unreported = blamed.filter((it) => reported?.landings.includes(getEntryId(it)) !== true);
+  // The cause is not a change, as when a server is down. An open alert that blames no landing already reports that.
+  if (isNoChangeToBlame(ledger, rollout))
+    return reported?.landings.length === 0 ? "alreadyReported" : { entries: unreported, changedBy: "" };
+  // The ledger has reached Fleet's commit and has found the culprits.
+  if (blamed.length > 0 && ledger.commit === rollout.key.commit)
+    return unreported.length === 0 ? "alreadyReported" : { entries: unreported, changedBy: "" };
+  // The blame is not known yet. Unless the ledger has a new culprit, the landings of the commit that broke the Job are cited.
+  const entries = unreported.length > 0 ? unreported : findEntriesIntroducedBy(breakingCommit || rollout.key.commit, context);
+  return { entries, changedBy: breakingCommit };
 }
 
 /** GitRepos are blocked for one reason if the same changes are blamed, or if none is and their errors differ only in names. */
@@ -123,7 +149,7 @@ function getOpenAlertRecord(before: RecordInStream | undefined): ReportedAppReco
  * The commit that broke Fleet's Job; `noCauseCommit` for other failures. A later commit that fails in the same way has the same
  * `causeCommit`.
  */
-function getFailureFingerprint(failure: Failure, { rollout }: AppReportContext): string {
+function getBreakingCommit(failure: Failure, { rollout }: AppReportContext): string {
   return failure.kind === "job" ? (failure.causeCommit ?? rollout.key.commit) : noCauseCommit;
 }
 

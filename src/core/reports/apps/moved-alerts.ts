@@ -40,9 +40,11 @@ export function takeOverAlert(state: DeliveryState, opening: AlertOpening): Shar
   const [previous] = previousStreams;
   // If one of the apps has no open alert, its failure is new and must page.
   if (previous === undefined || previousStreams.includes(undefined)) return undefined;
+  // The previous stream has already queued the resolve. The alert's key and id are then taken from that message.
   const resolve = previous.queue[0]?.appUpdate;
   if (resolve?.mayHaveMoved === true && resolve.cause !== undefined)
     return { ...newUnsharedAlert(opening, resolve.alertKey), id: resolve.cause };
+  // Otherwise the previous stream still has the alert open, and both streams share it from now on.
   const [ownKey] = listAlertKeys(previous, { isEscalated: false, endsFailure: false });
   const alert = previous.sharedAlert ?? newUnsharedAlert(opening, ownKey);
   setSharedAlert(previous, alert);
@@ -59,9 +61,9 @@ export function dropExpectedIfMoved(batch: ChangeBatch, { appRecords: { state, r
 }
 
 /** An alert with a new key, if another stream has taken over an alert with this stream's own key; otherwise undefined. */
-export function avoidTakenKey(state: DeliveryState, part: HeadMessage): SharedAlert | undefined {
-  const isTaken = listStreamsAtPager(state, part).some((it) => it.sharedAlert?.key === part.message.appUpdate?.alertKey);
-  return isTaken ? newUnsharedAlert(part) : undefined;
+export function avoidTakenKey(state: DeliveryState, opening: HeadMessage): SharedAlert | undefined {
+  const isTaken = listStreamsAtPager(state, opening).some((it) => it.sharedAlert?.key === opening.message.appUpdate?.alertKey);
+  return isTaken ? newUnsharedAlert(opening) : undefined;
 }
 
 /** True if the stream's next message is an unsent resolve of this app's failure, queued because the app may have moved. */

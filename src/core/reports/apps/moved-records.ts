@@ -14,6 +14,8 @@ import { getContentFingerprint } from "./compared-app.ts";
 
 // A cluster changes its stage when its label or a Notification's targets change, and with the upgrade that first reads its label.
 // Nothing has happened to its apps then. So the reported state moves to the new stage's record, without a message.
+// For example, the clusters of `staging` are relabelled `qa`: the record `shop@qa` takes over the content and the open alert of
+// `shop@staging`, which is marked as gone. An instance is one bundle in one stage, and has at most one record.
 
 /** Moves the reported state of each bundle to the instances that now have its clusters. */
 export function moveRecords(instances: ReadonlyMap<string, AppInstance>, whole: AppReportContext): void {
@@ -74,43 +76,54 @@ function moveBundleRecords(
   const store = (record: ReportedAppRecord, { stream }: RecordInStream) =>
     storeAppRecords(appRecords, { records: [record], into: stream }, timer.now);
   const newInstances = instances.filter((instance) => previousRecords.every((it) => it.instance !== instance));
-  // A stage that still has clusters was not renamed: a commit may have removed the bundle from it. But an app that gets a stage
-  // from its name or folder, as when `shop-prod` is added next to `shop-test`, leaves the stages of all its clusters.
   const hasOwnStage = newInstances.some((it) => getIdentityFields(it).identity.stage !== undefined);
-  const isRenamed = ({ instance, record: { clusterStage } }: PreviousRecord) =>
-    clusterStage === undefined || (instance === undefined && (hasOwnStage || rollout.stages?.hasCluster(clusterStage) !== true));
+  const isRenamed = ({ instance, record: { clusterStage } }: PreviousRecord) => {
+    // The record's clusters had no stage, and the new instances give them one.
+    if (clusterStage === undefined) return true;
+    // The bundle is still in the record's stage.
+    if (instance !== undefined) return false;
+    // An app that gets a stage from its name or folder, as when `shop-prod` is added next to `shop-test`, leaves the stages of
+    // all its clusters.
+    if (hasOwnStage) return true;
+    // A stage that still has clusters was not renamed: a commit may have removed the bundle from it.
+    return rollout.stages?.hasCluster(clusterStage) !== true;
+  };
   const renamed = newInstances.length === 0 ? [] : previousRecords.filter(isRenamed);
   for (const instance of newInstances) {
-    const record = buildFirstRecord(instance, { previous: renamed[0]?.record, siblings: previousRecords, newInstances });
+    const record = buildFirstRecord(instance, { previous: renamed[0]?.record, previousRecords, newInstances });
     store(record, renamed[0] ?? { record, stream: whole.stream });
   }
   for (const previous of previousRecords) {
-    const failure = transferFailure(previous, { instances, store });
+    const remainingFailure = transferFailure(previous, { instances, store });
     const { record } = appRecords.byKey.get(previous.key) ?? previous;
-    const isReplaced =
-      previous.instance === undefined && renamed.includes(previous) && (failure === undefined || failure.isUnreported === true);
+    const isReplaced = previous.instance === undefined && renamed.includes(previous);
+    // A replaced record stays while it has an open alert, so that `detectAppRemoval` can resolve that alert.
+    const hasOpenAlert = remainingFailure !== undefined && remainingFailure.isUnreported !== true;
     const { identity, clusterStage } = record;
-    if (isReplaced) store({ identity, clusterStage, serial: record.serial + 1, landings: [], isGone: true }, previous);
-    else if (failure !== previous.record.failure) store({ ...record, failure, serial: record.serial + 1 }, previous);
+    const serial = record.serial + 1;
+    if (isReplaced && !hasOpenAlert) store({ identity, clusterStage, serial, landings: [], isGone: true }, previous);
+    else if (remainingFailure !== previous.record.failure) store({ ...record, failure: remainingFailure, serial }, previous);
   }
 }
 
 interface RecordSources {
   /** The record of the stage that the instance's clusters had before, if there is one. */
   readonly previous: ReportedAppRecord | undefined;
-  readonly siblings: readonly PreviousRecord[];
+  /** All records that the bundle had, in any stage. */
+  readonly previousRecords: readonly PreviousRecord[];
   readonly newInstances: readonly AppInstance[];
 }
 
-function buildFirstRecord(instance: AppInstance, { previous, siblings, newInstances }: RecordSources): ReportedAppRecord {
+/** The record of a new instance. Its current content counts as reported if that revision was reported in another stage. */
+function buildFirstRecord(instance: AppInstance, { previous, previousRecords, newInstances }: RecordSources): ReportedAppRecord {
   const { facts, isChanged, isApplied } = instance.bundle;
   const [cluster] = instance.bundle.clusters();
-  const reported = previous === undefined ? siblings.map((it) => it.record) : [previous];
+  const reported = previous === undefined ? previousRecords.map((it) => it.record) : [previous];
   // A stage that has no previous record, and is still applying a change, must report that change itself.
   const awaitsOwnOutcome = previous === undefined && isChanged && !isApplied;
   const isReported = !awaitsOwnOutcome && reported.some((it) => it.ran?.revision === facts.revision);
   const ran = isReported ? facts : previous?.ran && cluster && getClusterFacts(previous.ran, cluster);
-  // A progress message or a warning needs a closing message from at least one instance.
+  // A progress message or a warning needs a closing message. The new instances that it applies to inherit it, or else the first.
   const shouldInherit = (isAffected: (it: AppInstance) => boolean) =>
     newInstances.some(isAffected) ? isAffected(instance) : instance === newInstances[0];
   return buildNextRecord(findAppRecord(instance), {

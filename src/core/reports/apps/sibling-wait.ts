@@ -53,21 +53,35 @@ export function coordinateWithSiblings(appRecords: AppRecords, queued: QueuedMes
   const { stream, message, opensAlert, beganMs = message.createdMs } = queued;
   const joinMode = getPresetJoinMode(rule.config);
   const wait = joinMode && { ...buildSiblingWait(appRecords, queued), untilMs: beganMs + waitMaxMs[joinMode] };
-  const part = { stream, rule, message };
   const isNewAlert = isPager(rule.config) && opensAlert && message.event === "AppFailed";
-  if (isNewAlert) setSharedAlert(stream, chooseAlert(state, { ...part, changes: queued.batch.changes }, wait));
+  if (isNewAlert) setSharedAlert(stream, chooseAlert(state, { stream, rule, message, changes: queued.batch.changes }, wait));
+  // `joinMode` is what siblings share: one "message", or one "alert". A pager's message waits only if it opens an alert.
   setSiblingWait(stream, joinMode === "message" || isNewAlert ? wait : undefined);
-  // Converts an app's own alert into a shared alert with one member, so that it can get another key or be taken over by another
-  // stream.
-  const asShared = () => stream.sharedAlert ?? newUnsharedAlert(part, message.appUpdate?.alertKey);
+  // A pager does not page again for an open key, so a worse outage adds a key to the alert: `<key>+worse1`.
   if (joinMode === "alert" && queued.isWorse)
-    setSharedAlert(stream, { ...asShared(), escalations: incrementEscalations(stream.sharedAlert?.escalations) });
-  if (isPager(rule.config) && message.endsFailure === true && queued.batch.changes.some(mayHaveMoved))
-    return listSharedAlertKeys(asShared()).map((it) => ({ ...it, mayHaveMoved: true }));
+    setSharedAlert(stream, {
+      ...toSharedAlert(appRecords, queued),
+      escalations: incrementEscalations(stream.sharedAlert?.escalations),
+    });
+  return listAlertCopies(appRecords, queued) ?? [joinMode === "message" ? { cause: wait?.cause } : {}];
+}
+
+/** The fields of each copy of a message whose alert is shared or may be taken over; undefined for any other message. */
+function listAlertCopies(appRecords: AppRecords, queued: QueuedMessage): readonly Partial<AppUpdate>[] | undefined {
+  const { stream, message, batch } = queued;
+  const isResolve = message.endsFailure === true;
+  // The app may now fail in another stream. `takeOverAlert` finds the queued resolve by this flag, and reuses its key.
+  if (isPager(appRecords.rule.config) && isResolve && batch.changes.some(mayHaveMoved))
+    return listSharedAlertKeys(toSharedAlert(appRecords, queued)).map((it) => ({ ...it, mayHaveMoved: true }));
+  if (stream.sharedAlert === undefined) return undefined;
   // A resolve is sent for each key of the alert. Any other message is sent only for the newest key.
-  if (stream.sharedAlert !== undefined)
-    return listSharedAlertKeys(stream.sharedAlert).slice(message.endsFailure === true ? 0 : -1);
-  return [joinMode === "message" ? { cause: wait?.cause } : {}];
+  const keys = listSharedAlertKeys(stream.sharedAlert);
+  return isResolve ? keys : keys.slice(-1);
+}
+
+/** The stream's shared alert, or else its own alert in that form, so that it can get another key or be taken over. */
+function toSharedAlert({ rule }: AppRecords, { stream, message }: QueuedMessage): SharedAlert {
+  return stream.sharedAlert ?? newUnsharedAlert({ stream, rule, message }, message.appUpdate?.alertKey);
 }
 
 /** The alert of a new failure; undefined if it gets the stream's own key. */
@@ -75,7 +89,10 @@ function chooseAlert(state: DeliveryState, opening: AlertOpening, wait: SiblingW
   return takeOverAlert(state, opening) ?? (wait && selectSharedAlert(state, opening, wait)) ?? avoidTakenKey(state, opening);
 }
 
-/** True while a sudden failure, as after a start, must wait for other GitRepos to show whether they have it too. */
+/**
+ * True while a sudden failure must wait for other GitRepos to show whether they have it too. A failure is sudden if it has only
+ * just entered its stream's forecast (expected-updates.ts), as after a start, when the others may not be evaluated yet.
+ */
 export function awaitsVerdicts(
   { event, changes }: ChangeBatch,
   { appRecords, stream, rollout, timer }: AppReportContext,
@@ -111,7 +128,10 @@ function buildSiblingWait(
   };
 }
 
-/** Which other GitRepos the change's cause will affect when they get its commit. */
+/**
+ * Which other GitRepos the change's cause will affect when they get its commit. `hasSiblingBehind` looks for those that are still
+ * at one of `earlierCommits` and read one of `folders`.
+ */
 function computeReach(
   { entries, changedBy, details }: AppChange,
   context: AppReportContext | undefined,

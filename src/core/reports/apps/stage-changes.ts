@@ -9,6 +9,9 @@ import { type AffectedClusterFilter, listBundleSubsets } from "../changes/app-cl
 import type { AppChange, AppReportContext } from "./app-report-context.ts";
 import { unnamedStage } from "../../verdict/empty-values.ts";
 
+// One message can cover several stages, as when `shop` is deployed to `test` and `prod` together. Each stage has its own
+// verdict and versions, so the changes are split by stage, and the results are merged into one entry for each app.
+
 /** The part of a message that is about one stage: the affected bundles, and what has happened to them. */
 export interface StageChanges {
   readonly context: AppReportContext;
@@ -64,41 +67,45 @@ export function nameAppsAcrossStages(
   // A context whose `clusterStage` is "" is not limited to a named stage, so there are no stages to merge.
   if (only?.context.clusterStage === "")
     return nameAppsWithClusters({ bundles: only.bundles, changes: bundleChanges, ...only.scope }, getSources(only.context));
-  const found = stages.flatMap((stageChanges) => stageChanges.changes.map(({ after }) => ({ stageChanges, ...after.identity })));
-  const byName = Map.groupBy(found, (it) => it.name);
-  const getSubsets = (
-    { stage, scope, context: { rollout } }: StageChanges,
-    bundles: readonly string[],
-  ): readonly ClusterSubset[] => {
-    const subsets = bundles.flatMap((it) => listBundleSubsets(it, scope, rollout));
-    if (stage === unnamedStage) return subsets;
-    return subsets.length === 0 ? [{ stage, clusters: [] }] : subsets.map((it) => ({ ...it, stage }));
-  };
-  const listed = [...byName.values()].slice(0, limits.namesInDescriptionMax).map((same) =>
-    [...Map.groupBy(same, (it) => it.stageChanges)].flatMap(([stageChanges, own]): readonly AppOnSubset[] => {
-      const bundles = own.map((it) => it.bundle);
-      const named = nameAppsWithClusters(
-        { bundles, changes: stageChanges.bundleChanges, ...stageChanges.scope },
-        getSources(stageChanges.context),
-      );
-      return named.listed.flatMap(({ stage: _stage, on: _on, ...app }) =>
-        getSubsets(stageChanges, bundles).map((it) => ({ ...it, app })),
-      );
-    }),
+  const instances = stages.flatMap((stageChanges) =>
+    stageChanges.changes.map(({ after: { identity } }) => ({ stageChanges, name: identity.name, bundle: identity.bundle })),
   );
-  const apps = new Map(listed.filter((it) => it.length > 0).map((it) => [mergeAppSubsets(it), it]));
-  const whole = nameBundleApps(
-    { bundles: [...new Set(found.map((it) => it.bundle))], changes: bundleChanges },
+  const byName = Map.groupBy(instances, (it) => it.name);
+  const subsetsPerApp = [...byName.values()].slice(0, limits.namesInDescriptionMax).map(listAppOnSubsets);
+  const subsetsByApp = new Map(subsetsPerApp.filter((it) => it.length > 0).map((it) => [mergeAppSubsets(it), it]));
+  const withoutStages = nameBundleApps(
+    { bundles: [...new Set(instances.map((it) => it.bundle))], changes: bundleChanges },
     getSources(context),
   );
-  if (apps.size === 0) return whole;
+  if (subsetsByApp.size === 0) return withoutStages;
   const named = {
-    commit: whole.commit,
-    listed: [...apps.keys()],
-    ...(byName.size > apps.size && { more: byName.size - apps.size }),
+    commit: withoutStages.commit,
+    listed: [...subsetsByApp.keys()],
+    ...(byName.size > subsetsByApp.size && { more: byName.size - subsetsByApp.size }),
   };
   return addLocations(named, {
-    subsets: stages.flatMap((it) => getSubsets(it, it.bundles)),
-    getSubsets: (app) => apps.get(app) ?? [],
+    subsets: stages.flatMap((it) => listStageSubsets(it, it.bundles)),
+    getSubsets: (app) => subsetsByApp.get(app) ?? [],
   });
+}
+
+/** For the bundles of one app: each affected subset of clusters, with the app's name and version in that subset's stage. */
+function listAppOnSubsets(instances: readonly { stageChanges: StageChanges; bundle: string }[]): readonly AppOnSubset[] {
+  return [...Map.groupBy(instances, (it) => it.stageChanges)].flatMap(([stageChanges, inStage]) => {
+    const { bundleChanges, scope, context } = stageChanges;
+    const bundles = inStage.map((it) => it.bundle);
+    const { listed } = nameAppsWithClusters({ bundles, changes: bundleChanges, ...scope }, getSources(context));
+    // The app's location is dropped here, because `addLocations` computes it from the subsets of all stages.
+    return listed.flatMap(({ stage: _stage, on: _on, ...app }) =>
+      listStageSubsets(stageChanges, bundles).map((it) => ({ ...it, app })),
+    );
+  });
+}
+
+/** The affected clusters of these bundles in one stage. */
+function listStageSubsets({ stage, scope, context }: StageChanges, bundles: readonly string[]): readonly ClusterSubset[] {
+  const subsets = bundles.flatMap((it) => listBundleSubsets(it, scope, context.rollout));
+  if (stage === unnamedStage) return subsets;
+  const wholeStage = { stage, clusters: [] };
+  return subsets.length === 0 ? [wholeStage] : subsets.map((it) => ({ ...it, stage }));
 }

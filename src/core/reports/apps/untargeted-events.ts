@@ -22,9 +22,10 @@ import { groupByRoute } from "./routes.ts";
 import { buildClosingMessage } from "../commits/orphan.ts";
 import { unnamedStage } from "../../verdict/empty-values.ts";
 
-// Reports the apps that Fleet has removed from clusters whose labels or groups changed. By then such a cluster is in another
-// stage or target, or in none. So these events are routed by where the cluster was, and each message has its own stream, without
-// records.
+// Reports the apps that Fleet has removed from clusters whose labels or groups changed. For example, `eu-1` loses the label
+// `env: prod`, so Fleet uninstalls `shop` there without a commit. By then the cluster is in another stage or target, or in none,
+// so the event is routed by where the cluster was. Each message has its own stream, with the subject `<prefix><time>/<first
+// Bundle>`. That stream shows what was reported: the `ReportedAppRecord`s of report-apps.ts are not involved.
 
 interface UntargetedContext {
   readonly rule: Rule;
@@ -64,45 +65,67 @@ function getPreviousTarget({ former }: UntargetedBundle, rule: Rule): string {
   return rule.targets.targets.find((it) => former?.targets.includes(it.name))?.name ?? "";
 }
 
+/** An app that has left some clusters, with one loss for each of them. */
+interface LostApp {
+  readonly change: AppChange;
+  readonly losses: readonly UntargetedBundle[];
+}
+
 /** One message for the apps that have left the same clusters, and that the rule routes the same way. */
-function buildMessages(losses: readonly UntargetedBundle[], { rule, view, memory, rollout }: UntargetedContext, now: number) {
+function buildMessages(
+  losses: readonly UntargetedBundle[],
+  context: UntargetedContext,
+  now: number,
+): readonly { subject: string; message: Message }[] {
+  const { rule, view, rollout } = context;
   const [{ sinceMs, commit }] = losses as [UntargetedBundle];
   const event = rule.untargeted === "failure" ? "AppFailed" : "AppRemoved";
-  const apps = createAppResolver(rollout(), {});
-  const lost = [...Map.groupBy(losses, (it) => it.bundleName)].flatMap(([name, places]) => {
-    const bundle = memory.bundlesByName.get(name);
-    const identity = apps.getIdentity(bundle ?? { name });
-    const getPreviousStage = ({ former }: UntargetedBundle) =>
-      resolveStage({
-        target: rule.target,
-        named: identity.stage,
-        cluster: { name: "", isProduction: undefined, ...former?.stage },
-      });
-    const accepted = [...Map.groupBy(places, (it) => JSON.stringify(it.former?.stage)).values()]
-      .filter((same) => mayAcceptApp(rule, { identity, stages: same.slice(0, 1).map(getPreviousStage) }, { type: event }))
-      .flat();
-    const after = { identity, stages: listDistinctStages(accepted.map(getPreviousStage)), serial: 0, landings: [] };
-    const details = { removal: bundle?.keepsResources === true ? "unmanaged" : "uninstalled" } as const;
-    const change = { event, before: undefined, after, cause: "", timing: "due", entries: [], changedBy: "", details } as const;
-    return accepted.length === 0 ? [] : { change, places: accepted };
-  });
+  const apps = listLostApps(losses, event, context);
   const key = { ...rollout().key, commit };
   const base = composeEventMessage(
     { event, target: rule.target, gitRepo: view.gitRepo, key, startedMs: sinceMs, failure: "" },
     now,
   );
-  const sorted = lost.sort((one, other) => (one.change.after.identity.bundle < other.change.after.identity.bundle ? -1 : 1));
-  const groups = Map.groupBy(sorted, (it) => [it.change.details.removal, ...it.places.map(getClusterKey).sort()].join());
-  return [...groups.values()].flatMap((same) => {
-    const clusters = same[0]?.places.map((it) => view.getCluster(it)?.displayName ?? it.clusterName) ?? [];
-    return groupByRoute(
-      same.map((it) => it.change),
-      { base, rule },
-    ).map((changes: readonly AppChange[]) => {
-      const subject = `${untargetedPrefix}${sinceMs}/${changes[0]?.after.identity.bundle}`;
-      return { subject, message: addAlertKey(addClusters(buildAppMessage(changes, { base, rule }), clusters.sort()), subject) };
+  const byRemovalAndClusters = Map.groupBy(apps, (it) =>
+    [it.change.details?.removal, ...it.losses.map(getClusterKey).sort()].join(),
+  );
+  return [...byRemovalAndClusters.values()].flatMap((group) => {
+    const clusters = group[0]?.losses.map((it) => view.getCluster(it)?.displayName ?? it.clusterName).sort() ?? [];
+    const changes = group.map((it) => it.change);
+    return groupByRoute(changes, { base, rule }).map((routed) => {
+      const subject = `${untargetedPrefix}${sinceMs}/${routed[0]?.after.identity.bundle}`;
+      return { subject, message: addAlertKey(addClusters(buildAppMessage(routed, { base, rule }), clusters), subject) };
     });
   });
+}
+
+/** The apps of these losses, sorted by bundle. A loss is omitted if the rule rejects the app in the cluster's previous stage. */
+function listLostApps(
+  losses: readonly UntargetedBundle[],
+  event: "AppFailed" | "AppRemoved",
+  { rule, memory, rollout }: UntargetedContext,
+): readonly LostApp[] {
+  const resolver = createAppResolver(rollout(), {});
+  const apps = [...Map.groupBy(losses, (it) => it.bundleName)].flatMap(([name, bundleLosses]) => {
+    const bundle = memory.bundlesByName.get(name);
+    const identity = resolver.getIdentity(bundle ?? { name });
+    const getPreviousStage = ({ former }: UntargetedBundle) =>
+      resolveStage({
+        target: rule.target,
+        named: identity.stage,
+        cluster: { name: unnamedStage, isProduction: undefined, ...former?.stage },
+      });
+    // The filter is evaluated once for each stage, with the first of its losses.
+    const accepted = [...Map.groupBy(bundleLosses, (it) => JSON.stringify(it.former?.stage)).values()]
+      .filter((ofStage) => mayAcceptApp(rule, { identity, stages: ofStage.slice(0, 1).map(getPreviousStage) }, { type: event }))
+      .flat();
+    // The change only serves to build the message. It is never batched or stored, so `serial`, `cause` and `timing` are unused.
+    const after = { identity, stages: listDistinctStages(accepted.map(getPreviousStage)), serial: 0, landings: [] };
+    const details = { removal: bundle?.keepsResources === true ? "unmanaged" : "uninstalled" } as const;
+    const change = { event, before: undefined, after, cause: "", timing: "due", entries: [], changedBy: "", details } as const;
+    return accepted.length === 0 ? [] : { change, losses: accepted };
+  });
+  return apps.sort((one, other) => (one.change.after.identity.bundle < other.change.after.identity.bundle ? -1 : 1));
 }
 
 /** Names the clusters that have lost the apps, and why. An AppFailed also gets a failure on each of these clusters. */
@@ -125,6 +148,7 @@ function addClusters(message: Message, clusters: readonly string[]): Message {
   return {
     ...withLocations,
     rollout: { ...rollout, phase: "failed", applied: true, failure, clusters: counts },
+    // `isLater`: the apps had run before they failed. Only an AppRemoved has a `removal`.
     appUpdate: { ...appUpdate, harm: "down", isLater: true, removal: undefined },
   };
 }
@@ -164,9 +188,12 @@ export function closeUntargetedStream(
         event: "AppRemoved",
         appUpdate: { ...commonFields, removal: "unreported", remark: "Its clusters were not targeted again" },
       };
-  const isAlert = getLastReported(stream)?.event !== "AppRemoved" || stream.queue.at(-1)?.endsFailure === true;
-  // A reported AppRemoved needs no closing message, so its stream is closed with a rule that subscribes to no event.
-  const closing = isAlert ? { ...rule, when: null } : { ...rule, events: new Set([]) };
+  // The closing message of an alert can itself be an AppRemoved. While it is queued, only `endsFailure` distinguishes it from the
+  // AppRemoved that reported the loss.
+  const isClosingQueued = stream.queue.at(-1)?.endsFailure === true;
+  const wasReportedAsRemoved = getLastReported(stream)?.event === "AppRemoved" && !isClosingQueued;
+  // A removal opens no alert and needs no closing message, so its stream is closed with a rule that subscribes to no event.
+  const closing = wasReportedAsRemoved ? { ...rule, events: new Set([]) } : { ...rule, when: null };
   const message = addAlertKey({ ...base, ...closingFields, endsFailure: true }, identity.subject);
   return reportEvent(state, { identity, rule: closing, message, isNormal: true }, now).effects;
 }

@@ -17,7 +17,8 @@ import { isRemovalRow } from "../../delivery/stream/rows.ts";
 
 /**
  * The rows of one pull request's comment, sorted by GitRepo and target: this message's row, and one from the ledger of each
- * sibling stream that has the pull request. Rows come from the streams, and cost no request.
+ * sibling stream that has the pull request. Siblings are the streams that write to the same comment, such as those of `test` and
+ * `prod`. Rows come from the streams, and cost no request.
  */
 export function buildCommentRows(
   state: DeliveryState,
@@ -36,10 +37,12 @@ export function buildCommentRows(
     const others = siblings.flatMap((it) => finishRow(toRunningRow(getLatestRow(it)), it));
     return [...finishRow(toRunningRow(buildMessageRow(message)), stream), ...others].sort(compareRowsByName);
   }
-  const others = siblings.flatMap((other) => {
-    const entry = other.ledger.entries.find((it) => it.number === number);
-    const latest = entry !== undefined && isShown(entry, other) ? getLatestRow(other) : null;
-    return entry && latest ? finishRow(buildEntryRow(entry, latest, other.deployedRow), other, getCherryPickName(entry)) : [];
+  const others = siblings.flatMap((sibling) => {
+    const entry = sibling.ledger.entries.find((it) => it.number === number);
+    if (entry === undefined || !isShown(entry, sibling)) return [];
+    const siblingRow = getLatestRow(sibling);
+    if (siblingRow === null) return [];
+    return finishRow(buildEntryRow(entry, siblingRow, sibling.deployedRow), sibling, getCherryPickName(entry));
   });
   // This stream's row may have shown progress before the bundles proved unchanged. It is removed, unless it is the only row.
   if (impact === "none" && stream.rule?.unchanged === "skip" && others.length > 0) return others.sort(compareRowsByName);
@@ -82,6 +85,8 @@ function toRunningRow(row: CommentRow | null): CommentRow | null {
  */
 function getLatestRow({ head, queue, row, orphanedFor }: StreamState): CommentRow | null {
   const [message] = queue;
-  const isDue = head.phase === "sending" || (head.phase === "stored" && orphanedFor === "");
+  // An orphan is a stream that has lost its GitRepo or its rule, or is muted or suspended.
+  const isOrphan = orphanedFor !== "";
+  const isDue = head.phase === "sending" || (head.phase === "stored" && !isOrphan);
   return isDue && message !== undefined ? buildMessageRow(message) : row;
 }

@@ -20,7 +20,9 @@ import type { StreamState } from "../../delivery/stream/stream.ts";
 import { type Sentence, parseOptionalCause, toWaitSentence } from "../../message/sentences/sentence.ts";
 import { stalledText } from "../../message/sentences/failure-sentence.ts";
 
-// A stream's row is about its newest commit. These functions make it show the state of one pull request.
+// A comment has one row for each stream. That row is about the stream's newest commit, and these functions make it show the state
+// of one pull request, from its ledger entry. For example, #12 is deployed, then #14 fails: the stream's row shows the failure,
+// but the comment on #12 must still show its own success, with its commit and counts.
 
 type ReportedEntry = Pick<NamedPullRequest, "impact"> & { readonly state: EntryState };
 
@@ -34,6 +36,7 @@ export function buildEntryRow(reported: ReportedEntry, latest: CommentRow, deplo
     by: formatLandingNames(state.by),
   };
   if (latest.state === "removed") return latest;
+  // Fleet cannot apply the change: its Job fails for an unrelated cause, or its controller is stalled.
   if (isBlockedByJob(reported) || state.isStalled === true) {
     const causeCells = { failureMessage: state.jobError ?? stalledText, detail: { kind: "heldUp", isByChange: false } } as const;
     return { ...buildBaseRow(state, latest), ...entryCells, state: "failed", ready: 0, ...causeCells };
@@ -43,8 +46,10 @@ export function buildEntryRow(reported: ReportedEntry, latest: CommentRow, deplo
     const { owners, changes } = [latest, deployedRow].find((it) => (it?.rolledBackTo || it?.commit) === commit) ?? {};
     return { ...buildOutcomeRow(state, latest), ...entryCells, owners, changes };
   }
+  // From here on, the entry is "open" (no outcome yet), "failed" or "heldUp" (blocked), and depends on the newest rollout.
   if (latest.state === "inProgress") {
-    // If the newer commit fails too, this comment is not edited again. So the label must stay true in that case.
+    // "overtaken": the entry failed or was blocked at `commit`, and a newer commit is rolling out. If that one fails too, this
+    // comment is not edited again, so the label must stay true in that case.
     const overtaken = status === "open" ? undefined : ({ kind: "overtaken", commit } as const);
     return { ...latest, changed: entryCells.changed, detail: latest.detail ?? overtaken };
   }
@@ -93,7 +98,10 @@ function toCauseDetail(cause: string): RowDetail {
   return toWaitingDetail({ prefix: "", cause: parseOptionalCause(cause) });
 }
 
-/** Only a pull request in `owners` gets `changes` and `needsAnnouncement`. */
+/**
+ * Replaces the row's wait, cause and apps with those of the pull request. It gets `changes` and `needsAnnouncement` only if it is
+ * in `owners`, that is, if the row's outcome is the outcome of its own change.
+ */
 export function narrowRowToPullRequest(whole: CommentRow, stream: StreamState, number: number): CommentRow {
   const { rule, ledger } = stream;
   const entry = ledger.entries.find((it) => it.number === number);
@@ -132,15 +140,19 @@ function applyEntryWait(row: CommentRow, { bundleWaits, ledger }: StreamState, e
   if (entry === undefined || row.state !== "inProgress") return row;
   const { bundles, introducedBy } = entry;
   const { wait, status, ready, total } = entry.state;
-  const isWaiting = getRowWait(row) !== undefined;
   const withSentence = (sentence: Sentence) => ({ ...row, detail: toWaitingDetail(sentence), workloadUrl: undefined });
-  if (isWaiting && status === "open" && isReplacedByUnhealthy(entry, ledger)) return withSentence({ prefix: overwrittenText });
-  const bundleWait = isWaiting ? bundleWaits?.find((it) => bundles?.includes(it.bundle)) : undefined;
-  const counts = wait && bundles && { ready, total };
-  if (bundleWait !== undefined) return { ...row, ...counts, detail: bundleWait.detail, workloadUrl: bundleWait.workloadUrl };
-  // The row's wait applies to the entry if the entry is not matched to bundles, or came with the row's commit.
-  const showsEntryWait = isWaiting && (bundles === undefined || row.commit === introducedBy);
-  return wait === undefined || showsEntryWait ? row : { ...withSentence(toWaitSentence(wait)), ready, total };
+  if (getRowWait(row) !== undefined) {
+    // The rollout waits for an unhealthy change that has replaced the entry.
+    if (status === "open" && isReplacedByUnhealthy(entry, ledger)) return withSentence({ prefix: overwrittenText });
+    // The stream has the wait of one of the entry's own bundles.
+    const bundleWait = bundleWaits?.find((it) => bundles?.includes(it.bundle));
+    const counts = wait && bundles && { ready, total };
+    if (bundleWait !== undefined) return { ...row, ...counts, detail: bundleWait.detail, workloadUrl: bundleWait.workloadUrl };
+    // The row's wait applies to the entry if the entry is not matched to bundles, or came with the row's commit.
+    if (bundles === undefined || row.commit === introducedBy) return row;
+  }
+  // Otherwise the wait that is stored in the entry is shown, if there is one.
+  return wait === undefined ? row : { ...withSentence(toWaitSentence(wait)), ready, total };
 }
 
 /** Shows what was wrong with the entry's own change. The stream's row may be about a later commit, or about another bundle. */

@@ -11,6 +11,9 @@ import { buildApplicationRollout } from "./application-rollout.ts";
 import type { SubjectAction, RuleWithStreams } from "./subject-action.ts";
 import { type CommentSource, toSourceSubject, listRuleSources } from "../../delivery/stream/followed-subjects.ts";
 
+// A GitRepo often deploys an application that is built from another repository. A label on its Bundle then names the
+// application's commit, and `pullRequestComment.sources` names the repository, whose pull requests get the comments.
+
 interface Application extends RuleWithStreams {
   readonly source: CommentSource;
   /** The target's bundles that have the source's label. */
