@@ -44,7 +44,10 @@ function isSeenHealthy(open: Alert, { bundle, health, settleMs, timer }: AlertIn
   // Under `maxOffline`, an app can be ready while the cluster that failed is offline. That is not a recovery.
   if (health.kind === "ready")
     return open.clusters === undefined || clusters.every((it) => it.status !== "offline" || !hasFailedOn(it, open));
-  if (!bundle.isOnTarget || (open.clusters === undefined && !bundle.isKnown)) return false;
+  if (!bundle.isOnTarget) return false;
+  // An alert for all clusters cannot be resolved until Fleet's objects show what each cluster gets of the bundle.
+  if (open.clusters === undefined && !bundle.isKnown) return false;
+  // The failed clusters must have been healthy for the settle time. The others only must report no problem.
   return clusters.every((it) => (hasFailedOn(it, open) ? timer.hasPassed(it.okMs + settleMs) : it.symptom === undefined));
 }
 

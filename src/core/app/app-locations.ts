@@ -3,6 +3,9 @@ import { compareStageNames } from "../fleet/stage-names.ts";
 import { limits } from "../limits.ts";
 import type { NamedApp, NamedApps, NamedLocation, PartOfStage, StageVersion } from "../verdict/bundles/named-apps.ts";
 
+// Summarizes where apps run, for texts such as "dev and prod (oslo)": the whole stage dev, and one of the clusters of prod, which
+// is listed in `partly`. The stage "" collects the clusters that have no stage. Those are named or counted instead.
+
 /** A whole stage, or some clusters that run the same content and have the same stage or none. */
 export interface ClusterSubset {
   readonly stage: string;
@@ -21,12 +24,12 @@ export interface AppOnSubset extends ClusterSubset {
 export function summarizeLocations(subsets: readonly ClusterSubset[]): NamedLocation {
   const byStage = Map.groupBy(subsets, (it) => it.stage);
   const stages = [...byStage.keys()].filter(Boolean).sort(compareStageNames);
-  const getTotal = (some: readonly ClusterSubset[]) => some.reduce((total, it) => Math.max(total, it.among?.total ?? 0), 0);
+  const getStageTotal = (some: readonly ClusterSubset[]) => some.reduce((total, it) => Math.max(total, it.among?.total ?? 0), 0);
   const partly = stages.flatMap((stage): PartOfStage | [] => {
     const byApp = [...Map.groupBy(byStage.get(stage) ?? [], (it) => it.among?.app).values()];
-    const partial = byApp.filter((own) => countClusters(own).count < getTotal(own)).flat();
+    const partial = byApp.filter((own) => countClusters(own).count < getStageTotal(own)).flat();
     const clusters = countClusters(partial);
-    return partial.length === 0 ? [] : { stage, ...clusters, total: Math.max(clusters.count, getTotal(partial)) };
+    return partial.length === 0 ? [] : { stage, ...clusters, total: Math.max(clusters.count, getStageTotal(partial)) };
   });
   return { stages, ...countClusters(byStage.get("") ?? []), ...(partly.length > 0 && { partly }) };
 }
@@ -36,7 +39,8 @@ type ClusterCount = Pick<NamedLocation, "count" | "clusters">;
 /** Counts each named cluster once. Clusters that were too many to name are assumed to be distinct. */
 function countClusters(all: readonly (ClusterSubset | ClusterCount)[]): ClusterCount {
   const names = [...new Set(all.flatMap((it) => it.clusters))];
-  const count = all.reduce((sum, it) => sum + ("count" in it ? it.count - it.clusters.length : 0), names.length);
+  const unnamedCount = all.reduce((sum, it) => sum + ("count" in it ? it.count - it.clusters.length : 0), 0);
+  const count = names.length + unnamedCount;
   return { count, clusters: count > limits.namesInDescriptionMax ? [] : names.sort() };
 }
 
@@ -48,6 +52,7 @@ export function mergeLocations(all: readonly NamedLocation[]): NamedLocation | u
   const stages = all.flatMap((it) => it.stages);
   const allParts = all.flatMap((it) => it.partly ?? []);
   const parts = [...Map.groupBy(allParts, (it) => it.stage)];
+  // A location lists a partial stage in both `stages` and `partly`, so a surplus in `stages` comes from a whole stage.
   const isAlsoReportedWhole = parts.some(([stage, own]) => own.length < stages.filter((it) => it === stage).length);
   if (isAlsoReportedWhole) return undefined;
   const partly = parts

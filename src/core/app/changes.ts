@@ -12,17 +12,22 @@ import { areChangedClustersHealthy } from "../pull-requests/changed-clusters.ts"
 import type { TargetBundle, TargetBundles } from "../verdict/rollout.ts";
 
 /**
- * Returns a function that finds the entries which changed a bundle, oldest first. An entry that is not matched to bundles counts
- * for all bundles, but only once Fleet has written the Bundles of its commit.
+ * Returns a function that finds the ledger entries which changed a bundle, oldest first. An entry is "matched" if `Entry.bundles`
+ * lists the bundles that it changed.
  */
 export function createChangeFinder(
   { entries }: Ledger,
   { isWritten, byName }: TargetBundles,
 ): (bundle: string) => readonly Entry[] {
   const changing = entries.filter((it) => mayHaveChanged(it) && getCherryPickName(it) === undefined);
-  const unmatched = changing.filter(
-    (it) => it.bundles === undefined && ((isWritten && it.state.jobError === undefined) || it.pendingMatch === undefined),
-  );
+  const countsForAllBundles = ({ bundles, pendingMatch, state }: Entry) => {
+    if (bundles !== undefined) return false;
+    // The match is final, and has not narrowed the entry to some bundles.
+    if (pendingMatch === undefined) return true;
+    // The match is still pending, so the entry counts only if Fleet has written the Bundles and its Job has not failed.
+    return isWritten && state.jobError === undefined;
+  };
+  const unmatched = changing.filter(countsForAllBundles);
   const matched = new Set(changing.flatMap((it) => it.bundles ?? []));
   // An entry for which Fleet's Job has failed reaches a bundle only if the Job has written that Bundle anyway.
   const hasReached = (entry: Entry, bundle: string) =>
@@ -49,8 +54,10 @@ export function findFailedChanges({ entries }: Ledger, bundle: string): readonly
  */
 export function findCulprits(changes: readonly Entry[], bundle: TargetBundle): readonly Entry[] {
   const exposed = changes.filter((it) => isExposed(it, bundle));
-  const ranMs = exposed.reduce((ms, { state }) => (isEntrySuccessful(state) ? Math.max(ms, state.ms) : ms), 0);
-  const failed = exposed.filter(({ state }) => state.status === "failed" && state.jobError === undefined && state.ms >= ranMs);
+  // The time of the latest success among these changes; 0 if none has succeeded.
+  const lastSuccessMs = exposed.reduce((ms, { state }) => (isEntrySuccessful(state) ? Math.max(ms, state.ms) : ms), 0);
+  const failedInApp = exposed.filter(({ state }) => state.status === "failed" && state.jobError === undefined);
+  const failed = failedInApp.filter(({ state }) => state.ms >= lastSuccessMs);
   return failed.filter((it) => it.state.commit === failed.at(-1)?.state.commit);
 }
 

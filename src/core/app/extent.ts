@@ -7,6 +7,8 @@ import { type Alert, hasFailedOn } from "./alert.ts";
 import { isOnlyEdited } from "./health.ts";
 
 // Decides whether a failure has become worse while its alert is open, for both the app events and the gauge of failing apps.
+// For example, an app is reported as failing on 2 clusters: that is its extent. If a third fails, `hasFailureWorsened` is true.
+// If one recovers instead, `shrinkExtent` lowers the extent to 1, so that the next failure of a second cluster is reported again.
 
 /** The known size of a failure. Both fields are absent in records that an earlier release stored. */
 export interface FailureExtent {
@@ -30,16 +32,16 @@ interface OpenFailure {
  */
 export function computeExtent({ bundle, due, timer }: Omit<OpenFailure, "timing">, verdict: Rollout): FailureExtent {
   const clusters = bundle.clusters();
-  const counted = verdict.clusters.failed - (due.harm === "edited" ? 0 : clusters.filter(isOnlyEdited).length);
+  const ignoredEdits = due.harm === "edited" ? 0 : clusters.filter(isOnlyEdited).length;
   const offline = clusters.filter((it) => isOfflineAfterFailure(it, due)).length;
-  const looping = clusters
+  const failedInVerdict = verdict.clusters.failed - ignoredEdits + offline;
+  const failedOrLooping = clusters
     .filter((it) => it.status === "failed" || it.crashLoopEndMs > timer.now)
     .filter((it) => !isOnlyEdited(it));
-  return {
-    // A failure that names no cluster counts for all clusters of the bundle.
-    clusterCount: Math.max(counted + offline, looping.length, countFailedClusters(bundle, due)) || bundle.clusterCount,
-    hasOutage: clusters.some(showsOutage),
-  };
+  // These three counts overlap, so the greatest is used.
+  const count = Math.max(failedInVerdict, failedOrLooping.length, countFailedClusters(bundle, due));
+  // A failure that names no cluster counts for all clusters of the bundle.
+  return { clusterCount: count || bundle.clusterCount, hasOutage: clusters.some(showsOutage) };
 }
 
 export function hasFailureWorsened(known: FailureExtent, failing: OpenFailure): boolean {
@@ -59,7 +61,8 @@ export function incrementEscalations(escalations = 0): number {
 const fewClusters = 4;
 
 /** Beyond a few clusters, their number must double or reach all. So a spread over 1,000 clusters costs a dozen messages. */
-export function hasSpread({ clusterCount: before = Infinity }: FailureExtent, bundle: TargetBundle, count: number): boolean {
+export function hasSpread({ clusterCount: before }: FailureExtent, bundle: TargetBundle, count: number): boolean {
+  if (before === undefined) return false;
   return count > before && (before < fewClusters || count >= 2 * before || count === bundle.clusterCount);
 }
 
@@ -79,11 +82,15 @@ export function shrinkExtent(
   const clusters = bundle.clusters();
   const isHealthy = (it: BundleOnCluster) =>
     timer.hasPassed(Math.max((due.harm === "edited" ? it.okMs : it.runningSinceMs) + timing.settleMs, it.crashLoopEndMs));
-  // A crashing Pod is available between its crashes.
-  const hasServed = ({ outage }: BundleOnCluster) => !outage.isOn && timer.hasPassed(outage.sinceMs + limits.steadyMaxMs);
+  // A crashing Pod is available between its crashes, so an outage is over only after `steadyMaxMs` without one.
+  const isOutageOver = ({ outage }: BundleOnCluster) => !outage.isOn && timer.hasPassed(outage.sinceMs + limits.steadyMaxMs);
+  const unhealthyCount = clusters.filter((it) => !isHealthy(it)).length;
+  // The alert can be open although every cluster is healthy, as after an error of the Bundle itself. The known count then stays.
+  const remainingCount = unhealthyCount === 0 ? clusterCount : Math.min(clusterCount, unhealthyCount);
   return {
-    clusterCount: Math.min(clusterCount, clusters.filter((it) => !isHealthy(it)).length || clusterCount, bundle.clusterCount),
-    hasOutage: hasOutage === undefined ? clusters.some(showsOutage) : hasOutage && !clusters.every(hasServed),
+    clusterCount: Math.min(remainingCount, bundle.clusterCount),
+    // A record of an earlier release starts from the current state. Otherwise the flag can only be cleared here.
+    hasOutage: hasOutage === undefined ? clusters.some(showsOutage) : hasOutage && !clusters.every(isOutageOver),
   };
 }
 

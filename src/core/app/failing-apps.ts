@@ -11,6 +11,10 @@ import { unnamedStage, wholeGitRepo } from "../verdict/empty-values.ts";
 import type { EvaluationTiming } from "../verdict/scope.ts";
 import { type FailureExtent, incrementEscalations, computeExtent, hasFailureWorsened, shrinkExtent } from "./extent.ts";
 
+// Computes the Prometheus gauge of failing apps for one GitRepo. Each open alert is one series, such as "cart is down
+// in prod". A bundle is evaluated once for each target or stage, and each of these is called an instance here. A cluster can move
+// to another instance while it fails, as when its stage label is edited. Its series then stays open, and no second one is opened.
+
 /**
  * An alert of one app in one stage, as a series of the gauge. Its labels do not change after it opens, because Prometheus treats
  * a series with another label as another alert. If its target or stage is renamed, the series stays with its clusters. But if
@@ -32,7 +36,7 @@ export interface StageVerdict {
   readonly target: string;
   readonly rollout: Rollout;
   readonly timing: EvaluationTiming;
-  /** True if a failure without clusters counts here. */
+  /** True if the target has clusters, or is the unnamed target of a GitRepo without any. Only then can a series open. */
   readonly isOccupied: boolean;
 }
 
@@ -65,6 +69,7 @@ export function computeFailingApps(open: readonly FailingApp[], inputs: GaugeInp
 /** A failure of the whole GitRepo blocks each of its stages. */
 function computeBlockedSeries(open: readonly FailingApp[], { stageVerdicts, apps }: GaugeInputs): readonly FailingApp[] {
   const hasTarget = (it: FailingApp) => stageVerdicts.some(({ target }) => target === it.target);
+  // A series whose target no longer exists stays open while any target is blocked.
   const isStillBlocked = (it: FailingApp) =>
     stageVerdicts.some(({ target, rollout }) => (target === it.target || !hasTarget(it)) && isBlocked(rollout, true));
   const hasProduction = stageVerdicts.some(
@@ -73,7 +78,7 @@ function computeBlockedSeries(open: readonly FailingApp[], { stageVerdicts, apps
   // If production is now blocked and every open series is non-production, new series replace them (see `FailingApp`).
   const hasBecomeProduction = hasProduction && open.every((it) => it.isProduction === false);
   const kept = hasBecomeProduction ? [] : open.filter(isStillBlocked);
-  // A series whose target no longer exists may represent any stage.
+  // A series whose target no longer exists may represent any stage, so a new series could duplicate it.
   if (!kept.every(hasTarget)) return kept;
   const opened = stageVerdicts.flatMap(({ target, rollout, isOccupied }) => {
     if (!isOccupied || !isBlocked(rollout, false) || kept.some((it) => it.target === target)) return [];
@@ -92,6 +97,7 @@ function computeBlockedSeries(open: readonly FailingApp[], { stageVerdicts, apps
   return [...kept, ...opened];
 }
 
+/** Updates or resolves the open series of one bundle, and opens one for each failing instance that no series covers. */
 function computeBundleSeries(
   name: string,
   open: readonly FailingApp[],
@@ -160,9 +166,12 @@ function applyAlertToSeries(
 ): FailingApp {
   const { bundle, due } = failing;
   const updated = { ...series, harm: due.harm, clusters: due.clusters, ...shrinkExtent(series, failing) };
-  const isOtherSeverity = due.harm !== series.harm;
-  if (bundle.failed === undefined || !(isOtherSeverity || hasFailureWorsened(updated, failing))) return updated;
-  const escalations = isOtherSeverity || due.harm !== "down" ? undefined : incrementEscalations(series.escalations);
+  // The app no longer fails, but has not been seen healthy yet.
+  if (bundle.failed === undefined) return updated;
+  // Another severity, such as an edit that has become an outage, restarts the extent and the count of escalations.
+  if (due.harm !== series.harm) return { ...updated, ...computeExtent(failing, bundle.failed), escalations: undefined };
+  if (!hasFailureWorsened(updated, failing)) return updated;
+  const escalations = due.harm === "down" ? incrementEscalations(series.escalations) : undefined;
   return { ...updated, ...computeExtent(failing, bundle.failed), escalations };
 }
 
@@ -180,10 +189,20 @@ interface SeriesLocation {
 function updateSeries(series: FailingApp, { ownInstance, instances, timer }: SeriesLocation): FailingApp | undefined {
   const due = ownInstance && computeInstanceAlert(ownInstance, series, timer);
   if (ownInstance !== undefined && due !== undefined) return applyAlertToSeries(series, { ...ownInstance, due, timer });
-  if (ownInstance !== undefined && series.clusters === undefined) return undefined;
-  const hashes = series.clusters && new Set(series.clusters);
+  const isForAllClusters = series.clusters === undefined;
+  if (ownInstance !== undefined && isForAllClusters) return undefined;
+  // The series' own instance has recovered or is gone, but its clusters may have moved to other instances.
   const others = instances.filter((it) => it !== ownInstance);
-  const unhealthy = others.flatMap(({ bundle, timing: { settleMs } }) => {
+  const unhealthy = listUnhealthyClusters(series, others, timer);
+  if (unhealthy.length > 0) return { ...series, clusters: unhealthy };
+  // An error of the Bundle itself has no cluster, so its series stays open while any instance needs an alert.
+  return isForAllClusters && others.some((it) => computeInstanceAlert(it, series, timer) !== undefined) ? series : undefined;
+}
+
+/** The hashes of the series' clusters that are in these instances, and have not been healthy for the settle time. */
+function listUnhealthyClusters(series: FailingApp, instances: readonly BundleInstance[], timer: WakeTimer): readonly string[] {
+  const hashes = series.clusters && new Set(series.clusters);
+  return instances.flatMap(({ bundle, timing: { settleMs } }) => {
     const isUnhealthy = (it: BundleOnCluster) =>
       !timer.hasPassed((series.harm === "edited" ? it.okMs : it.runningSinceMs) + settleMs);
     return bundle
@@ -192,15 +211,13 @@ function updateSeries(series: FailingApp, { ownInstance, instances, timer }: Ser
       .map((it) => toShortHash(it.key))
       .filter((hash) => hashes === undefined || hashes.has(hash));
   });
-  if (unhealthy.length > 0) return { ...series, clusters: unhealthy };
-  // An error of the Bundle itself has no cluster.
-  return hashes === undefined && others.some((it) => computeInstanceAlert(it, series, timer) !== undefined) ? series : undefined;
 }
 
 /** True if other series cover all clusters on which the instance fails. */
 function isCovered({ bundle }: BundleInstance, others: readonly FailingApp[]): boolean {
   const failed = bundle.clusters().filter((it) => it.status === "failed");
   const covered = new Set(others.flatMap((it) => it.clusters ?? []));
+  // A failure without clusters is covered only by a series that is limited to neither clusters nor a stage.
   if (failed.length === 0) return others.some((it) => it.clusters === undefined && it.stage === unnamedStage);
   return failed.every((it) => covered.has(toShortHash(it.key)));
 }

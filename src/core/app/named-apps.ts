@@ -13,6 +13,9 @@ import { findPrimaryVersion, filterByAppName, getVersionOwner, addVersionOwner }
 import { wholeGitRepo } from "../verdict/empty-values.ts";
 import { hasOnlyChildChangesIn } from "../verdict/bundles/parent-bundle.ts";
 
+// Chooses the apps and versions that the first line of a comment, a status or a chat message names. For example, a commit that
+// updates the image of the Bundle `shop-cart` and deletes `shop-kiosk` gives `cart 1.1 → 1.2` and the removed app `kiosk`.
+
 interface AppListOptions {
   readonly rollout: Rollout;
   readonly apps: AppResolver;
@@ -39,20 +42,22 @@ export function buildNamedApps(options: AppListOptions): NamedApps {
   // In a GitRepo of one bundle, landings are not matched to bundles, so the list is empty.
   const isSoleBundle = options.bundles.length === 0 && present.length === 1;
   const bundles = isSoleBundle ? present : excludeParentBundles(options);
-  const count = options.count - options.bundles.length + bundles.length;
+  const unlistedCount = options.count - options.bundles.length;
+  const count = unlistedCount + bundles.length;
   const isOneApp = apps.isOneApp && !bundles.some(apps.isNotCreated);
   const { named, moreRemoved } = isOneApp ? { named: [], moreRemoved: 0 } : selectListedApps(bundles, options, changed);
+  // If no app is named on its own, the whole GitRepo is listed as one app.
+  const namesWholeGitRepo = named.length === 0;
   const [sole] = isOneApp && present.length === 1 ? present : [];
   const whole = sole === undefined ? { name: apps.whole.name, bundle: wholeGitRepo } : { ...apps.getName(sole), bundle: sole };
   const getGitRepoVersions = () => excludeUnchangedJobImages(getVersions(), [...(targetBundles?.byName.values() ?? [])], changed);
-  const clusters = listClusterNames(rollout, named.length === 0 ? present : bundles);
+  const clusters = listClusterNames(rollout, namesWholeGitRepo ? present : bundles);
   return {
     commit: key.commit,
-    listed:
-      named.length === 0
-        ? [addVersion(whole, isOneApp ? getGitRepoVersions() : [], { ...options, changed })]
-        : deduplicateApps(named),
-    ...(named.length > 0 && count > named.length && { more: count - named.length }),
+    listed: namesWholeGitRepo
+      ? [addVersion(whole, isOneApp ? getGitRepoVersions() : [], { ...options, changed })]
+      : deduplicateApps(named),
+    ...(!namesWholeGitRepo && count > named.length && { more: count - named.length }),
     ...(moreRemoved > 0 && { moreRemoved }),
     ...(apps.whole.stage && { stage: apps.whole.stage }),
     ...toClusterFields(clusters),
@@ -71,6 +76,7 @@ function selectListedApps(bundles: readonly string[], options: AppListOptions, c
   const removed = gone.map((it) => buildNamedApp(it, options, changed));
   const { real = [], renamed = [] } = Object.groupBy(removed, (it) => (staying.has(getAppKey(it)) ? "renamed" : "real"));
   const kept = present.slice(0, listedMax).map((it) => buildNamedApp(it, options, changed));
+  // These stay in the list so that `more` does not count their bundles. `deduplicateApps` removes them later.
   const duplicates = renamed.filter((app) => kept.some((it) => getAppKey(it) === getAppKey(app)));
   return { named: [...kept, ...duplicates, ...real.slice(0, listedMax)], moreRemoved: Math.max(0, real.length - listedMax) };
 }
@@ -165,27 +171,35 @@ interface VersionHistory extends Pick<AppListOptions, "previousTags" | "rollout"
   readonly changed: readonly BundleChange[];
 }
 
-/** Adds the app's version. If the change replaced only another version, such as a sidecar's, adds that version and its owner. */
+/** Adds the version that `chooseShownVersion` chooses, with its owner and the version that it replaced. */
 function addVersion(app: NamedApp, versions: readonly Version[], history: VersionHistory): NamedApp {
   const findChangeTo = ({ kind, name: image, version }: Version) =>
     history.changed
       .flatMap((it) => (kind === "chart" ? getChartChanges(it) : (it.images?.filter((one) => one.name === image) ?? [])))
       .find((it) => it.after === version && it.before !== version);
-  const primary = findPrimaryVersion(app.name, versions);
-  // Only a version that replaced another counts. All versions of a new app are new, so none of them stands out.
-  const component = versions.find((it) => findChangeTo(it)?.before && getVersionOwner(app.name, it) !== "");
-  const prefersPrimary = primary !== undefined && (primary.kind === "pin" || findChangeTo(primary) !== undefined);
-  // The only image in git may be that of a helper, such as a nightly Job. Its version is irrelevant to a change that did not
-  // update it.
-  const belongsToApp =
-    primary !== undefined && (primary.kind === "chart" || primary.name === "" || filterByAppName(app.name, [primary]).length > 0);
-  const fallback = belongsToApp ? primary : undefined;
-  const chosen = prefersPrimary ? primary : (component ?? fallback);
+  const chosen = chooseShownVersion(app.name, versions, findChangeTo);
   if (chosen === undefined) return app;
   const shown = addVersionOwner(app.name, chosen, versions);
   if (shown === undefined) return app;
   const before = findChangeTo(chosen)?.before;
   return { ...app, ...shown, ...(before && { before }), ...(keepsVersion(chosen, history) && { keepsVersion: true }) };
+}
+
+/** `findChangeTo` returns the change that introduced a version, if any. */
+function chooseShownVersion(
+  appName: string,
+  versions: readonly Version[],
+  findChangeTo: (version: Version) => BeforeAndAfter | undefined,
+): Version | undefined {
+  const primary = findPrimaryVersion(appName, versions);
+  if (primary !== undefined && (primary.kind === "pin" || findChangeTo(primary) !== undefined)) return primary;
+  // The change has replaced another version, such as a sidecar's or the chart's. The versions of a new app replace nothing.
+  const component = versions.find((it) => findChangeTo(it)?.before && getVersionOwner(appName, it) !== "");
+  if (component !== undefined) return component;
+  if (primary === undefined) return undefined;
+  // The unchanged primary version is shown only if it is the app's. The only image in git may be that of a helper, such as a Job.
+  const belongsToApp = primary.kind === "chart" || primary.name === "" || filterByAppName(appName, [primary]).length > 0;
+  return belongsToApp ? primary : undefined;
 }
 
 /**
@@ -200,9 +214,8 @@ function keepsVersion(
     rollout.targetBundles?.byName.get(name)?.changedBy === rollout.key.commit &&
     previousTags.some((it) => it.name === name && it.tags.some((tag) => tag.version === version));
   const changesVersion = (change: BundleChange) => change.images !== undefined || getChartChanges(change).length > 0;
-  return (
-    changed.length > 0 && kind !== "pin" && !changed.some(changesVersion) && (isSetInValues !== true || changed.some(hadTag))
-  );
+  if (changed.length === 0 || kind === "pin" || changed.some(changesVersion)) return false;
+  return isSetInValues !== true || changed.some(hadTag);
 }
 
 /**

@@ -15,6 +15,10 @@ import {
 } from "./same-app.ts";
 import { splitCertainStageName, splitStageName } from "./stage.ts";
 
+// Finds the bundles that are stages of one app, such as the folders `shop-dev` and `shop-prod`, which are both the app `shop`.
+// Each bundle first gets a provisional name from its Helm release or its folder. Bundles with similar names are then grouped, and
+// a group is split again if two of its bundles are deployed to the same location of one cluster.
+
 /** One bundle of one GitRepo, as Fleet's objects or its histories show it. */
 export interface BundleSource extends AppSource {
   readonly bundle: Pick<BundleRecord, "name"> & {
@@ -95,11 +99,13 @@ function splitOffStage(name: string, { gitRepoApp }: BundleSource): AppName {
  */
 function getGroupKeys({ source, folder, own, isRelease }: ProvisionalName<BundleSource>): readonly string[] {
   const word = findStageWord(splitNameWords(folder.name));
+  // The folder's name with `*` in place of its stage word. It is only `*` for a folder such as `prod`.
   const pattern = word && toStagePattern(word);
   const isOnlyStage = folder.name === "" || pattern === "*";
   const names = [own.name, folder.name, isOnlyStage ? "" : (pattern ?? "")].filter(Boolean);
   const keys = [
     ...(isRelease && own.name !== "" ? [`release ${own.name}`] : []),
+    // All folders of one GitRepo that are named only after a stage are one app.
     ...(isOnlyStage ? [`* ${getSourceKey(source)}`] : []),
     ...[...new Set(names)].flatMap((name) => getQualifiers(source).map((it) => `${name} ${it}`)),
   ];
@@ -142,6 +148,7 @@ function getQualifiers({ gitRepo, gitRepoApp, bundle }: BundleSource): readonly 
   ];
 }
 
+/** The name of a group: the words that its provisional names share, or else the words that its folders share. */
 function findCommonName(same: readonly ProvisionalName<BundleSource>[]): string {
   const [first] = same as [ProvisionalName<BundleSource>];
   const lists = [same.map((it) => it.own.name), same.map((it) => it.folder.name)];
@@ -182,15 +189,25 @@ function createShortNameResolver(sources: readonly BundleSource[]): (source: Bun
     for (const source of same) {
       const { name, shortName } = source.bundle;
       const isTruncated = isTruncatedBundleName(name) && name.slice(0, -"-hash5".length).endsWith(shortName);
-      const [longest = shortName, ...others] = isTruncated ? all.filter((it) => it.startsWith(shortName)) : [];
-      const isUnique = byShortName.get(`${getSourceKey(source)} ${shortName}`)?.length === 1;
-      // The longer form cannot be used if another bundle of the same GitRepo already has it.
-      const isTaken = longest !== shortName && byShortName.has(`${getSourceKey(source)} ${longest}`);
-      const untruncated = others.every((it) => longest.startsWith(it)) ? longest : shortName;
-      names.set(source, isTruncated && (!isUnique || isTaken) ? name : untruncated);
+      const countInGitRepo = (short: string) => byShortName.get(`${getSourceKey(source)} ${short}`)?.length ?? 0;
+      names.set(source, isTruncated ? completeTruncatedName(source.bundle, all, countInGitRepo) : shortName);
     }
   }
   return (it) => names.get(it) ?? it.bundle.shortName;
+}
+
+/** Completes `payment-gate` to `payment-gateway` if that is in `longestFirst`, the short names of the repository's bundles. */
+function completeTruncatedName(
+  { name, shortName }: BundleSource["bundle"],
+  longestFirst: readonly string[],
+  countInGitRepo: (shortName: string) => number,
+): string {
+  if (countInGitRepo(shortName) !== 1) return name;
+  const [longest = shortName, ...others] = longestFirst.filter((it) => it.startsWith(shortName));
+  // Another bundle of the same GitRepo already has the longer form.
+  if (longest !== shortName && countInGitRepo(longest) > 0) return name;
+  // Forms that continue differently, such as `payment-gateway` and `payment-gates`, do not show which one is meant.
+  return others.every((it) => longest.startsWith(it)) ? longest : shortName;
 }
 
 /**

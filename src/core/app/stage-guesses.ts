@@ -55,6 +55,7 @@ export function dropUnverifiedStages<
   const resolveBundleApp = (named: NamedSource<Bundle>): AppName => {
     const { source, app } = named;
     const { bundle, gitRepoApp, production } = source;
+    // A verified bundle may have inherited its stage. If its GitRepo loses that stage, the bundle keeps it as its own.
     if (verified.has(named)) return unstaged.has(getSourceKey(source)) ? { stage: gitRepoApp.stage, ...app } : app;
     const isUnstaged =
       isBeforeProduction(app.stage) && production !== undefined && shouldDropStage(app, production().get(bundle.name));
@@ -105,9 +106,11 @@ function findVerifiedBundles<Bundle extends BundleSource>(same: readonly NamedSo
   const hasStages = areSeveralStages(same.map(getStage));
   return same.filter((it) => {
     if (!isBeforeProduction(getStage(it))) return false;
-    // Unrelated GitRepos often have a release of the same name, such as `redis`. That does not verify an ambiguous word in their
-    // names.
-    return (hasStages && (it.app.stage !== undefined || isUnambiguousStage(getStage(it)))) || isInStageFolder(it.source);
+    // Unrelated GitRepos often have a release of the same name, such as `redis`. So a sibling bundle does not verify an ambiguous
+    // stage that comes from the GitRepo's name, such as that of `sap-integration`.
+    const hasOwnStage = it.app.stage !== undefined;
+    const isVerifiedBySibling = hasStages && (hasOwnStage || isUnambiguousStage(getStage(it)));
+    return isVerifiedBySibling || isInStageFolder(it.source);
   });
 }
 

@@ -10,6 +10,9 @@ import {
 } from "../group/repository-group.ts";
 import { parseRepositoryKey } from "../git/parse-repository.ts";
 
+// With `group: repository`, the GitRepos of a namespace that follow one branch of a repository form one group. A GitRepo
+// that is pinned to a revision follows no branch, so `resolveRepositoryGroup` needs the branches that the other GitRepos follow.
+
 /**
  * Returns a function that finds a GitRepo's group. The followed branches are collected only if a GitRepo is pinned to a revision,
  * once for each repository.
@@ -37,6 +40,7 @@ function listFollowedBranches({ gitRepos, delivery }: CoreState, { namespace, re
     if (gitRepo.namespace === namespace) names.add(resolveRepositoryGroup(gitRepo, () => []).name);
   }
   for (const { identity, orphanedFor } of listStreamsByName(delivery, keyPrefix)) {
+    // `orphanedFor` is the reason why a stream has lost its rule or its GitRepo; "" if it has both.
     const isReported = orphanedFor === "" || orphanedFor === "muted" || orphanedFor === "suspended";
     if (isReported && isGroupStream(identity) && !pinned.has(identity.gitRepoName)) followed.add(identity.gitRepoName);
   }

@@ -53,14 +53,14 @@ function mayHaveTouched(
   { gitRepo, bundle }: { readonly gitRepo: GitRepoRecord; readonly bundle: string },
 ): boolean {
   const ledgers = listStreamsByName(delivery, toObjectKey(gitRepo.namespace, gitRepo.name))
+    // An orphan is a stream that has lost its rule or its GitRepo. `orphanedFor` is "" for all other streams.
     .filter((it) => it.orphanedFor === "" && it.ledger.bundles !== undefined)
     .map((it) => it.ledger);
   if (ledgers.length === 0) return parseRepositoryKey(gitRepo.repo) === parseRepositoryKey(repo);
   const entries = ledgers.flatMap((ledger) => ledger.entries.filter((it) => it.commit === commit));
   // Some streams are stored late. After a restart, their entries may not be matched to bundles yet.
   const matched = filterOrAll(entries, (it) => it.pendingMatch === undefined);
-  // An entry without `bundles` may have changed any bundle.
-  return matched.some((it) => mayHaveChanged(it) && it.bundles?.includes(bundle) !== false);
+  return matched.some((it) => mayHaveChanged(it) && (it.bundles === undefined || it.bundles.includes(bundle)));
 }
 
 /** In an outage, each stream looks up each GitRepo. An entry is valid until its GitRepo is tracked again. */
@@ -84,9 +84,9 @@ function getGitRepoOutages(state: CoreState, uid: string, now: number): GitRepoO
 function collectOutages({ deployments, bundlesByName, trackedMs }: RolloutMemory): GitRepoOutages {
   const all = [...deployments.values()].flatMap((it) => {
     const sinceMs = getDownSinceMs(it, trackedMs);
-    // The content does not count as new if it has been healthy, ran before this rollout (""), or has an earlier problem.
-    const hasRun = it.hasRun || it.changedBy === "" || it.earlier !== null;
-    return sinceMs === Infinity ? [] : { bundle: it.bundleName, cluster: getClusterKey(it), sinceMs, hasRun };
+    // Content is new if a commit has changed it, it has not been healthy since, and it had no problem before that commit.
+    const isNewContent = it.changedBy !== "" && !it.hasRun && it.earlier === null;
+    return sinceMs === Infinity ? [] : { bundle: it.bundleName, cluster: getClusterKey(it), sinceMs, hasRun: !isNewContent };
   });
   // New content can fail by itself. And the bundle of a parent folder fails along with its children, whose resources it includes.
   const indicative = all.filter((it) => it.hasRun && !hasChildBundles(bundlesByName.get(it.bundle), bundlesByName));

@@ -14,9 +14,12 @@ import type { CoreState } from "./core-state.ts";
 import { getNotificationKey } from "./notification-set.ts";
 import { isRuleForStream } from "./rule-for-deleted-git-repo.ts";
 
-// Rebuilds the rule with which a receiver gets the recovery from a failure, after the configuration has changed. A tenant that
-// may write its Deliveries could forge what is stored there. So the stored data is parsed as a Notification of the tenant's
-// namespace, and gets no more privileges than one.
+// Rebuilds the rule with which a receiver gets the recovery from a failure, after the configuration has changed. For example, an
+// override pages a team and is then deleted, but that team's alert must still be resolved. The stream stores the overrides and
+// the pager's fields for this (`AlertedReceiver`). A level is one Notification in the chain of a default and its overrides.
+//
+// A tenant that may write its Deliveries could forge what is stored there. So the stored data is parsed as a Notification of the
+// tenant's namespace, and gets no more privileges than one.
 
 /**
  * The rule with which this process has paged. It also covers a ClusterNotification in a tenant's namespace, whose fields are not
@@ -48,12 +51,15 @@ export function findResolveRule(state: CoreState, stream: StreamState): Rule | u
   return rules.findLast((it) => isPager(it.config)) ?? rules.at(-1);
 }
 
-/** A pager keeps the request that opened its alert. The current default determines whether the rule is suspended. */
+/**
+ * The rule for one receiver; undefined if it cannot be rebuilt. A pager keeps the configuration that opened its alert. Targets,
+ * timing and suspension come from the current default with the stored overrides, if that still gives a rule.
+ */
 export function rebuildPreviousRule(state: CoreState, stream: StreamState, receiver: AlertedReceiver): Rule | undefined {
   const { notification, gitRepoNamespace } = stream.identity;
   const current = applyStoredOverrides(state, stream, receiver);
-  const original = pagingRules.get(receiver) ?? parsePager(state, stream, receiver);
-  const rule = original ?? current;
+  const pagerRule = pagingRules.get(receiver) ?? parsePager(state, stream, receiver);
+  const rule = pagerRule ?? current;
   if (rule === undefined || !isWebhook(rule.config)) return undefined;
   const namedLevel = state.notifications.resolution.levels
     .listVisibleIn(gitRepoNamespace)
@@ -74,8 +80,8 @@ function applyStoredOverrides(state: CoreState, stream: StreamState, receiver: A
     .listVisibleIn(namespace)
     .filter((it) => !receiver.isAdded && getNotificationKey(it.identity) === getNotificationKey(notification));
   const overrides = receiver.overrides.flatMap(({ name, written: spec }, index) => {
-    // Of two overrides, the first was the workspace's. `getRulesForLevels` checks only whether a level selects all GitRepos or
-    // some.
+    // Of two overrides, the first applied to the whole workspace, and the second to some GitRepos. `getRulesForLevels` checks
+    // only whether a level has a selection, so any name works as a placeholder.
     const selection = index === 0 ? {} : { gitRepos: { names: ["some"] } };
     return parseLevel({ namespace, name }, { overrides: notification.name, ...selection, destinations: [spec] });
   });
@@ -90,6 +96,7 @@ function applyStoredOverrides(state: CoreState, stream: StreamState, receiver: A
   return found ?? (hasNoTarget ? rules.find((it) => it.destination === identity.destination) : undefined);
 }
 
+/** The rule from the pager's stored fields; undefined if the receiver has none, or if they are invalid or not trusted. */
 function parsePager({ notifications }: CoreState, stream: StreamState, { pager }: AlertedReceiver): Rule | undefined {
   if (pager === undefined) return undefined;
   const { notification, destination, gitRepoNamespace: namespace } = stream.identity;
@@ -116,6 +123,7 @@ function parseLevel(metadata: { namespace?: string; name: string }, spec: unknow
   return parsed.kind === "valid" ? [parsed.notification] : [];
 }
 
+/** The stream's GitRepo, which may have been deleted. Fields that the stream has not stored are empty. */
 function toSelectedGitRepo({ identity, repo, queue }: StreamState): SelectedGitRepo {
   const { gitRepoNamespace: namespace, gitRepoName: name } = identity;
   return { repo, branch: "", revision: "", ...queue[0]?.gitRepo, namespace, name, labels: {} };

@@ -16,7 +16,10 @@ export function restoreGitRepoMemory(
   return findStoredMemory(listGitRepoStreams(state.delivery, [gitRepo]), gitRepo.uid);
 }
 
-/** Finds a GitRepo's memory in its own streams or in its group's. An orphan's copy may be older, so it is the last choice. */
+/**
+ * Finds a GitRepo's memory in its own streams, or in those that report it together with others (`group: repository`). A stream
+ * that has lost its rule or its GitRepo (`orphanedFor`) may have an older copy, so it is the last choice.
+ */
 export function findStoredMemory(all: readonly StreamState[], uid: string): RolloutMemory | null {
   const streams = all.filter(
     ({ rolloutMemory, gitRepoUid, identity }) => rolloutMemory !== "" && (gitRepoUid === uid || isGroupStream(identity)),

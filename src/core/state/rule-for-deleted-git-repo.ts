@@ -21,10 +21,12 @@ export function findDeletedGitRepoRule(state: CoreState, { rule, identity, repo 
   const last = current ?? rule;
   if (last === null) return null;
   const { subject, gitRepoNamespace: namespace } = identity;
+  // The stream of a preview or of a source repository continues only while the rule reports it and the repository is allowed.
   const mayStillFollow = () => shouldFollowSubject(last, subject) && state.repositoryPolicy({ namespace, repo });
   if (isFollowedSubject(subject) && !mayStillFollow()) return null;
-  const inNamespace = current ?? findStreamRule(state.notifications.resolution.getClusterRules(namespace), identity);
-  const suspended = inNamespace?.suspended ?? true;
+  // The stream's last rule may be out of date, so the suspension is read from a rule that exists now.
+  const existing = current ?? findStreamRule(state.notifications.resolution.getClusterRules(namespace), identity);
+  const suspended = existing?.suspended ?? true;
   return last.suspended === suspended ? last : { ...last, suspended };
 }
 
@@ -45,7 +47,8 @@ function findCurrentRule({ notifications }: CoreState, identity: StreamIdentity 
   const gitRepo = { namespace, name, labels: labels ?? {}, repo, branch: "", revision: "" };
   const found = findStreamRule(resolution.getRules(gitRepo).rules, identity);
   if (labels !== undefined) return found;
-  // The labels are unknown, so `found` comes only from Notifications that need no label. These members of the family need some.
+  // The labels are unknown, so `found` comes only from Notifications that need no label. `byLabels` are those that need some, in
+  // the stream's family: the default Notification and its overrides.
   const byLabels = resolution.levels
     .listVisibleIn(namespace)
     .filter((it) => getFamilyName(it) === notification.name && selectsWithLabels(it, gitRepo));

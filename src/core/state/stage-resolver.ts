@@ -9,6 +9,10 @@ import { type Stage, type StageFinder, type TargetStages, getClusterStageName } 
 import type { ClusterStages } from "./cluster-stages.ts";
 import type { EffectiveTargets } from "./fleet-targets.ts";
 
+// Clusters that match none of a Notification's targets are in the unnamed target, "". Their labels can still give them stages,
+// such as `env: dev` and `env: prod`. `clusterStages` lists those, and `addStageTargets` turns each into a target of its own, so
+// that it gets a separate verdict and history.
+
 /** Each stage of a GitRepo costs a verdict and a history. Beyond this many, the regions of a stage count as one. */
 const stagesMax = 20;
 
@@ -31,7 +35,9 @@ export class StageResolver implements StageFinder {
    * True if the clusters have too many stage names, as with `env: prod-117`. Each name is then reduced to its well-known word.
    */
   #isCoarse = false;
+  /** The stage from the GitRepo's label, name or paths; "" if it has none. */
   readonly #appStage: string;
+  /** The names of the configured targets. */
   readonly #configured: ReadonlySet<string>;
   readonly #clusterStagesByBundle = new Map<string, readonly string[]>();
   /** By target, then by bundle. */
@@ -55,6 +61,7 @@ export class StageResolver implements StageFinder {
       this.#byTarget.clear();
       this.#stages = this.#collectStages();
     }
+    // Also gets "" for a stage that does not come from a cluster. That is a configured name, so it counts only for `hasOthers`.
     const found = new Set<string>();
     for (const [bundle, stages] of this.#stages.get("") ?? []) {
       const names = stages.map(getClusterStageName);
@@ -173,7 +180,7 @@ export function addStageTargets(configured: TargetSet, stages: readonly string[]
   return { key: `${configured.key}\n${stages.join()}`, targets, configured };
 }
 
-/** The targets that `addStageTargets` has added. */
+/** The targets that `addStageTargets` has added. They are copies of the unnamed target, so they have a name but no `match`. */
 export function listStageTargets({ targets }: TargetSet): readonly string[] {
   return targets.flatMap(({ name, match }) => (name !== "" && match === null ? name : []));
 }

@@ -8,6 +8,9 @@ import { listLocationNames, stripAppVersion } from "../sentences/app-text.ts";
 import { getMessageLocation } from "../sentences/message-statement.ts";
 import { getMessageApps } from "../sentences/message-verdict.ts";
 
+// Combines the apps of chat messages that are sent as one. "cart failed in dev" and "cart failed in prod", from two GitRepos,
+// give the one app cart with the location "dev and prod".
+
 type AppWithLocation = NamedApp & { readonly on: NamedLocation };
 
 /**
@@ -24,7 +27,7 @@ export function joinMessageApps(parts: readonly Message[]): { named: NamedApps; 
   const count = all.length + unlisted;
   const listed = all.slice(0, limits.namesInDescriptionMax);
   return {
-    named: { commit, listed, more: count - listed.length || undefined, on: on ?? toStageLocation([]) },
+    named: { commit, listed, more: count - listed.length || undefined, on: on ?? noLocation() },
     all,
     count,
   };
@@ -35,6 +38,10 @@ export function listStagesPerApp({ appUpdate, stages = [] }: Message): readonly 
   return appUpdate?.listedStages ?? appUpdate?.listed.map(() => stages.flatMap((it) => it.name || [])) ?? [];
 }
 
+/**
+ * All known apps of one message. `apps.listed` has the few that the headline names, with their versions. If the headline only
+ * counts further apps (`apps.more`), those are taken from the longer `appUpdate.listed`.
+ */
 function listAppsWithLocation(message: Message): readonly AppWithLocation[] {
   const { apps, appUpdate, target } = message;
   const { stage: sharedStage } = getMessageApps(message);
@@ -46,10 +53,11 @@ function listAppsWithLocation(message: Message): readonly AppWithLocation[] {
   }));
   if (apps?.more === undefined) return named;
   // If the named apps have different locations, only the stages of the remaining apps are known.
-  const unnamedAppLocation = apps.listed.every((it) => (it.on ?? it.stage) === undefined) ? commonLocation : toStageLocation([]);
+  const haveSameLocation = apps.listed.every((it) => (it.on ?? it.stage) === undefined);
+  const defaultLocation = haveSameLocation ? commonLocation : noLocation();
   const counted = (appUpdate?.listed ?? []).map(({ name, bundle }, index) => {
     const stages = appUpdate?.listedStages?.[index] ?? [];
-    if (stages.length === 0) return { name, bundle, on: unnamedAppLocation };
+    if (stages.length === 0) return { name, bundle, on: defaultLocation };
     const partly = commonLocation.partly?.filter((it) => stages.includes(it.stage));
     return { name, bundle, on: { ...toStageLocation(stages), partly } };
   });
@@ -60,6 +68,7 @@ function listAppsWithLocation(message: Message): readonly AppWithLocation[] {
 function mergeSameApp(same: readonly AppWithLocation[]): AppWithLocation {
   const [first] = same as [AppWithLocation];
   if (same.length === 1) return first;
+  // If one message has a whole stage and another a part of it, the names of all locations are listed without merging.
   const on =
     mergeLocations(same.map((it) => it.on)) ?? toStageLocation([...new Set(same.flatMap((it) => listLocationNames(it.on)))]);
   if (same.some((it) => it.byStage !== undefined)) return { ...stripAppVersion(first), on };
@@ -67,6 +76,11 @@ function mergeSameApp(same: readonly AppWithLocation[]): AppWithLocation {
   const getStages = ({ stages, count }: NamedLocation) => (stages.length > 0 && count === 0 ? stages : [unnamedStage]);
   const subsets = same.flatMap((app) => getStages(app.on).map((stage) => ({ stage, clusters: [], app })));
   return { ...mergeAppSubsets(subsets), on };
+}
+
+/** A location for which a text names neither stages nor clusters. */
+function noLocation(): NamedLocation {
+  return toStageLocation([]);
 }
 
 function toStageLocation(stages: readonly string[]): NamedLocation {

@@ -19,6 +19,10 @@ import { uncapitalize } from "../../text/letter-case.ts";
 import { formatRelatedLandings, getRowVerdict, getRowUrgency } from "./row-verdict.ts";
 import { type Statement, formatStatement } from "../sentences/statement.ts";
 
+// A comment has a row for each GitRepo and target, and its first line summarizes them. The most urgent row decides the verdict,
+// and the rows with that verdict are the "leading" rows. If shop is deployed to dev and has failed in test and prod, the last two
+// lead, and the line is `shop failed in test and prod`.
+
 /** One row's contribution to the first line. */
 interface Clause extends AppsInStage {
   readonly row: CommentRow;
@@ -41,13 +45,15 @@ export function formatVerdictLine(rows: readonly CommentRow[], about = rows): st
   const [first] = candidates.toSorted((one, other) => getRowUrgency(one.row) - getRowUrgency(other.row));
   if (first === undefined) return "Nothing is deployed";
   const similar = candidates.filter((it) => hasSameVerdict(it, first));
-  // `leading` are the rows that the statement is about. Uncertain stages count only if there are no others, and are not named.
+  // Rows with an uncertain stage lead only if there are no others, and their stages are then not named.
   const leading = similar.every(isStageUncertain) ? similar : similar.filter((it) => !isStageUncertain(it));
+  // A suffix such as ` by #2` is shown only if all leading rows have it.
   const rest = leading.every((it) => it.rest === leading[0]?.rest) ? (leading[0]?.rest ?? "") : "";
   const statement = { ...buildStatement(leading, clauses), ...(leading.every(isStageUncertain) && { places: [] }) };
   const line = `${escapeMarkdown(formatStatement(statement))}${rest}`;
   const { icon } = verdictTexts[first.kind];
   if (first.row.state !== "deployed") return `${icon} ${line}`;
+  // A success must not hide that other rows are still deploying, or that clusters are offline.
   const inProgress = clauses.filter((it) => it.row.state === "inProgress");
   if (inProgress.length > 0)
     return `${verdictTexts.underWay.icon} ${line}; ${escapeMarkdown(formatInProgressText(inProgress, clauses))}`;
@@ -87,7 +93,7 @@ interface LocationStyle {
   readonly isOnClusters: boolean;
 }
 
-/** Builds one statement about the leading rows. If no list of apps and locations fits them all, the rows are named one by one. */
+/** Builds one statement about the leading rows, in the first of three forms that is true for all of them. */
 function buildStatement(leading: readonly Clause[], all: readonly Clause[]): Statement {
   const [first] = leading as [Clause];
   // If a later change edited this one in any stage, that row gives the verb: "was deployed".
@@ -96,10 +102,13 @@ function buildStatement(leading: readonly Clause[], all: readonly Clause[]): Sta
   const toRows = (clauses: readonly Clause[]) => clauses.map((it) => it.row);
   const haveSameUnlistedCount = leading.every((it) => it.more === more);
   const mayJoin = hasOneOwner(toRows(all)) && haveSameUnlistedCount;
+  // Several GitRepos share a stage: `prod (oslo)` and `prod (berlin)` are merged into `prod`.
   const joined = mayJoin ? joinRowLocations(toRows(leading), toRows(all)) : undefined;
   if (joined !== undefined) return { prefix, more, moreRemoved, kind, ...joined, isOnClusters: false };
+  // Every app is in every location: `cart and pay are deployed to dev and prod`.
   const grid = findCompleteGrid(leading, all);
   if (grid !== undefined && haveSameUnlistedCount) return { prefix, more, moreRemoved, kind, ...grid };
+  // The rows have different apps: `This pull request is deployed to dev and prod`.
   const getRowName = createStageNamer(toRows(all));
   const apps = [
     { name: "This pull request" },
@@ -160,9 +169,9 @@ function listRowLocationStyles(leading: readonly Clause[], all: readonly Clause[
   const listAllNames = ({ row }: Clause) => listNamedClusters(row.apps, row.total, row.total);
   const hasNames = hasNoStage && leading.every((it) => listAffectedNames(it).length > 0) && areDistinct(all, listAllNames);
   const byNames = hasNames ? [{ getLocations: listAffectedNames, isOnClusters: true }] : [];
-  const isDistinct = areDistinct(all, (it) => [it.stage]);
-  if (!isDistinct || !hasNoStage)
-    return [...byNames, { getLocations: (it) => [(isDistinct && it.stage) || it.name], isOnClusters: false }];
+  // Two rows have the same app and stage, or different owners, so only the rows' names tell them apart.
+  if (!areDistinct(all, (it) => [it.stage])) return [...byNames, { getLocations: (it) => [it.name], isOnClusters: false }];
+  if (!hasNoStage) return [{ getLocations: (it) => [it.stage || it.name], isOnClusters: false }];
   // Without stages, the clusters are counted. The count is omitted if it differs between the rows.
   const [counted = "", ...others] = new Set(leading.map((it) => formatAffectedClusters(it.row)));
   return [...byNames, { getLocations: () => [others.length === 0 ? counted : ""], isOnClusters: true }];

@@ -15,6 +15,10 @@ import { getRowApps, getRowGitRepoName } from "./comment-names.ts";
 import { formatCauseFirst } from "../sentences/cause-first.ts";
 import { parseFailureMessage } from "../../released/cause.ts";
 
+// Builds the cause that a comment quotes below its first line. Rows whose causes differ only in details share one note, which
+// shows what they have in common. In a `Sentence` here, the prefix has the counts, such as `2/5 clusters ready`, and is "" if
+// there are none. `cause.seenOn` is the cluster whose Pods showed the cause.
+
 /** Why the row fails or waits, as plain text; undefined if the row has not failed and has no reason for waiting. */
 export function describeRowCause(row: CommentRow): string | undefined {
   const why = getRowCauseSentence(row);
@@ -50,6 +54,7 @@ const resourceNamespace = /(?<=(?:^|: )[A-Z]\w{1,62} )[-a-z0-9]{1,63}\//;
 /**
  * Four forms of the row's cause, from the exact one to the most general. Stages with the same problem can then share a note,
  * although they differ in counts and clusters, in the start time, in a resource's namespace, and in the bundle's name.
+ * A form that does not apply repeats the previous one, because `findSharedSentence` compares the rows' forms by index.
  */
 export function listCauseForms(row: CommentRow): readonly Sentence[] {
   const exact = stripSentenceSeenOn(getRowCauseSentence(row) ?? { prefix: "" });
@@ -58,13 +63,12 @@ export function listCauseForms(row: CommentRow): readonly Sentence[] {
   const isNamedAfterGitRepo = cluster === undefined && `${bundle}-`.startsWith(`${getRowGitRepoName(row)}-`);
   const causeWithoutTime = { ...stripCauseTime(exact.cause), restarts: undefined };
   const causeWithoutNamespace = { ...causeWithoutTime, text: text.replace(resourceNamespace, "") };
-  const causes = [
-    causeWithoutTime,
-    causeWithoutNamespace,
-    isNamedAfterGitRepo ? { ...causeWithoutNamespace, bundle: undefined } : causeWithoutNamespace,
-  ];
-  // If the bundle is named after the GitRepo, the general forms also omit the counts and the names of the clusters.
-  return [exact, ...causes.map((cause) => ({ ...(isNamedAfterGitRepo ? { prefix: "" } : exact), cause }))];
+  if (!isNamedAfterGitRepo)
+    return [exact, ...[causeWithoutTime, causeWithoutNamespace, causeWithoutNamespace].map((cause) => ({ ...exact, cause }))];
+  // The Bundle `shop-dev-cart` is `shop-prod-cart` in another stage's GitRepo, so the last form omits it. These general forms
+  // also omit the counts and the names of the clusters.
+  const causes = [causeWithoutTime, causeWithoutNamespace, { ...causeWithoutNamespace, bundle: undefined }];
+  return [exact, ...causes.map((cause) => ({ prefix: "", cause }))];
 }
 
 /** Splits the row's error into bundle and message. Only an error from a cluster begins with the name of its bundle. */

@@ -7,6 +7,10 @@ import { uncapitalize } from "../../text/letter-case.ts";
 import { type SourceTerms, gitTerms } from "../../fleet/helm-op.ts";
 import { stripCauseTime } from "./cause-text.ts";
 
+// Commit A breaks an app, and the unrelated commit B arrives while the app still fails. For B, the failure is pre-existing
+// (`standingSinceMs` is set), so B's texts say "failing since ..., before this commit". If B's message also has to report the
+// outcome of A, it lists A in `blamed`, and A's texts show an ordinary failure.
+
 /** A failure that the message's commit did not cause. */
 export interface PreexistingFailureInfo {
   /** Absent if only the failure of one bundle is known. */

@@ -97,9 +97,11 @@ function formatSuccess(entry: Entry): string {
 
 /** An app on one cluster is deployed to its stage or to that cluster, and not to "1/1 clusters". */
 function formatSuccessLocations(entry: Entry): string {
-  const { listed = [], stage: gitRepoStage, cluster } = (entry.state.total === 1 ? entry.details.apps : undefined) ?? {};
+  const locations = formatLocations(entry);
+  if (locations !== "" || entry.state.total !== 1) return locations;
+  const { listed = [], stage: gitRepoStage, cluster } = entry.details.apps ?? {};
   const stage = listed.every((it) => it.stage === undefined) ? gitRepoStage : undefined;
-  return formatLocations(entry) || truncate(stage ?? cluster ?? "", locationsMax);
+  return truncate(stage ?? cluster ?? "", locationsMax);
 }
 
 /** The inputs for the start of a success text: the running commit, the text of its locations, and the maximum length. */
@@ -151,6 +153,7 @@ function buildPendingSentence(entry: Entry, { verdict, isCurrent }: EntryStatusC
   const sentence = toPlainSentence(isCurrent ? buildProgressSentence(verdict) : earlierCommitSentence);
   const { prefix, names = [], cause } = applyAppNamesToSentence(sentence, entry.details.apps);
   if (prefix !== "") return { ...sentence, cause, prefix: apps === "" ? prefix : `${apps}: ${uncapitalize(prefix)}` };
+  // Without a prefix, the sentence has no counts but only a cluster's name and a cause: `cart is deploying to oslo: CAUSE`.
   const { one, many } = verdictTexts.underWay.verb ?? {};
   const verb = isPlural ? many : one;
   return { prefix: `${apps || "The GitRepo"} ${verb} to ${formatNameList(names, 0)}`, cause: cause && stripSeenOn(cause) };
@@ -160,6 +163,7 @@ function hasSeveralApps({ details: { apps } }: Entry): boolean {
   return (apps?.listed.length ?? 0) + (apps?.more ?? 0) > 1;
 }
 
+/** The text for an entry that has failed itself ("failed"), or that another failure blocks ("heldUp"). */
 function buildProblemSentence(entry: Entry, { verdict }: EntryStatusContext): Sentence {
   const { status, by, sharedWith, commit, jobError, isStalled } = entry.state;
   // A change that is "heldUp" without a known blocker waits for a pre-existing failure, which is described below.
@@ -168,16 +172,21 @@ function buildProblemSentence(entry: Entry, { verdict }: EntryStatusContext): Se
   const { failure, clusters, applied } = verdict;
   const found =
     failure === null ? { prefix: "", cause: parseOptionalCause(entry.details.cause?.text) } : buildFailureSentence(verdict);
-  const shared = formatSharedWith(formatLandingNames(sharedWith));
-  if (failure !== null && !applied && status === "failed") return { ...found, prefix: found.prefix + shared };
-  // Modified resources count as an edit outside git only if this change was deployed before.
-  const isDrift = failure?.isOnlyModified === true && entry.firstSuccess !== undefined;
-  const ownKind = isDrift ? "edited" : "failed";
-  const kind = status === "heldUp" ? "failingSince" : ownKind;
-  const { text, isPlural } = fitSubject(entry, { commit, max: appsBeforeCauseMax, kind });
-  const apps = text || "The GitRepo";
+  const fitApps = (kind: VerdictKind) => {
+    const { text, isPlural } = fitSubject(entry, { commit, max: appsBeforeCauseMax, kind });
+    return { apps: text || "The GitRepo", isPlural };
+  };
   const sentence = applyAppNamesToSentence(found, getAppsWithBundle(entry));
-  if (status === "heldUp") return { ...sentence, prefix: `${apps} ${isPlural ? "were" : "was"} failing before this commit` };
+  if (status === "heldUp") {
+    const { apps, isPlural } = fitApps("failingSince");
+    return { ...sentence, prefix: `${apps} ${isPlural ? "were" : "was"} failing before this commit` };
+  }
+  const shared = formatSharedWith(formatLandingNames(sharedWith));
+  // Fleet has not applied the commit, so the text is about Fleet and names no app: `Fleet could not apply this commit`.
+  if (failure !== null && !applied && status === "failed") return { ...found, prefix: found.prefix + shared };
+  // The apps fail on clusters. Modified resources count as an edit outside git only if this change was deployed before.
+  const kind = failure?.isOnlyModified === true && entry.firstSuccess !== undefined ? "edited" : "failed";
+  const { apps, isPlural } = fitApps(kind);
   const verb = verdictTexts[kind].verb?.[isPlural ? "many" : "one"];
   const located = setFailureLocation(sentence, entry, clusters);
   return { ...located, prefix: `${apps} ${verb}${located.prefix}${shared}` };
