@@ -12,6 +12,8 @@ import { listChangedClusters } from "../../pull-requests/changed-clusters.ts";
 import { unnamedStage } from "../../verdict/empty-values.ts";
 
 // A text names only the affected stages and clusters: the failing clusters for a failure, and the changed clusters for a change.
+// They are described as subsets (`ClusterSubset`). For example, a change of `shop` in all of dev and on one of three clusters in
+// prod has two subsets: the whole stage dev, which lists no clusters, and that one cluster "among" the three in prod.
 
 /** Selects the clusters of its bundles that a text is about. */
 export interface AffectedClusterFilter {
@@ -38,16 +40,23 @@ function findAffectedClusters(
   const selection = places?.[bundle.facts.name];
   if (selection === undefined && only === undefined) return undefined;
   const changed = listChangedClusters({ places }, bundle);
-  const health = computeAppHealth(bundle, rollout);
-  // A failure also counts the clusters that are about to fail in the same way.
-  const failedNames = health.kind === "failed" ? health.verdict.clusters.failedNames : [];
-  // The first test that matches any cluster applies.
-  const tests: readonly ((it: BundleOnCluster) => boolean)[] =
-    only === "failing"
-      ? [(it) => it.status === "failed" || failedNames.includes(it.name)]
-      : [(it) => it.symptom !== undefined, (it) => it.status !== "ready"];
-  const narrowed = only === undefined ? undefined : tests.map((test) => changed.filter(test)).find((it) => it.length > 0);
-  return narrowed ?? (selection === undefined ? undefined : changed);
+  const narrowed = only === undefined ? [] : selectProblemClusters(changed, only, computeAppHealth(bundle, rollout));
+  if (narrowed.length > 0) return narrowed;
+  return selection === undefined ? undefined : changed;
+}
+
+function selectProblemClusters(
+  clusters: readonly BundleOnCluster[],
+  only: "failing" | "unready",
+  health: ReturnType<typeof computeAppHealth>,
+): readonly BundleOnCluster[] {
+  if (only === "failing") {
+    // A failure also counts the clusters that are about to fail in the same way.
+    const failedNames = health.kind === "failed" ? health.verdict.clusters.failedNames : [];
+    return clusters.filter((it) => it.status === "failed" || failedNames.includes(it.name));
+  }
+  const withSymptom = clusters.filter((it) => it.symptom !== undefined);
+  return withSymptom.length > 0 ? withSymptom : clusters.filter((it) => it.status !== "ready");
 }
 
 /** Includes the stages that are derived from names and folders. */
@@ -73,17 +82,19 @@ export function listBundleSubsets(name: string, filter: AffectedClusterFilter, r
   if (bundle === undefined) return [];
   const stages = rollout.stages?.listForBundle(name) ?? [];
   const { name: app, stage: named } = getBundleApp(rollout.gitRepo, name);
-  // The GitRepos of other clusters may be about to deploy a new app too, so its clusters are not known yet.
-  const counted = filter.added?.some((it) => it.name === name) === true ? anyApp : app;
-  // The number of clusters that have the app in a stage. 0 makes any group of clusters count as the whole stage.
-  const countClusters = ({ name: stage }: Stage) =>
-    stage === unnamedStage || filter.only !== undefined ? 0 : (rollout.stages?.clustersOfApp?.(counted, stage).size ?? 0);
+  // The GitRepos of other clusters may be about to deploy a new app too, so a new app is compared with the clusters of all apps.
+  const isNewApp = filter.added?.some((it) => it.name === name) === true;
+  // The number of clusters that make a whole stage. It is 0 where any group of clusters counts as the whole stage.
+  const countClusters = ({ name: stage }: Stage) => {
+    if (stage === unnamedStage || filter.only !== undefined) return 0;
+    return rollout.stages?.clustersOfApp?.(isNewApp ? anyApp : app, stage).size ?? 0;
+  };
   const toSubset = (cluster: StagedCluster): BundleSubset => {
     const stage = cluster.stage.isOfCluster === true ? cluster.stage.name : formatStage(rollout.target, named);
     return { bundle: name, stage, clusters: [], cluster };
   };
   const affected = findAffectedClusters(bundle, filter, rollout);
-  // The usual bundle has whole stages, and its clusters need not be listed.
+  // The usual bundle is on all clusters of its stages, and they need not be listed. A nameless cluster represents each stage.
   const isUniform = stages.every((it) => it.name !== unnamedStage) && !bundle.facts.parts?.some((it) => it.clusters);
   if (affected === undefined && isUniform && stages.reduce((sum, it) => sum + countClusters(it), 0) <= bundle.clusterCount)
     return stages.map((stage) => toSubset({ name: "", stage }));
@@ -120,33 +131,50 @@ interface AppClustersContext extends AffectedClusterFilter {
 
 /** Adds the affected stages and clusters to named apps, and gives each app the version that it has there. */
 export function addAppClusters(named: NamedApps, context: AppClustersContext): NamedApps {
-  const { bundles, rollout, nameOn, places, only } = context;
-  const hasParts = (name: string) => rollout.targetBundles?.byName.get(name)?.facts.parts !== undefined;
+  const { bundles, rollout, places, only } = context;
   const present = new Map(bundles.map((it) => [it, listBundleSubsets(it, context, rollout)]));
   const removed = new Map(bundles.map((it) => [it, present.get(it)?.length === 0 ? listRemovedSubsets(it, named, context) : []]));
-  const listAllSubsets = (name: string) => [...(present.get(name) ?? []), ...(removed.get(name) ?? [])];
-  const isPartial = summarizeLocations(bundles.flatMap(listAllSubsets)).partly !== undefined;
+  const listPresentAndRemoved = (name: string) => [...(present.get(name) ?? []), ...(removed.get(name) ?? [])];
+  const hasPartialStage = summarizeLocations(bundles.flatMap(listPresentAndRemoved)).partly !== undefined;
   // A text shows the stage of its target or its app anyway. Such a stage is listed only if some stage is partly affected.
   const hasImpliedStage = (name: string) => rollout.target !== "" || getBundleApp(rollout.gitRepo, name).stage !== undefined;
   const listShownSubsets = (names: readonly string[]) =>
-    names.filter((it) => isPartial || !hasImpliedStage(it)).flatMap(listAllSubsets);
-  const listBundles = ({ bundle }: NamedApp) => (bundle ? [bundle] : bundles);
+    names.filter((it) => hasPartialStage || !hasImpliedStage(it)).flatMap(listPresentAndRemoved);
+
+  // First, update each app: it was removed, or it gets the versions of its affected clusters.
   const listed = named.listed.map((app): NamedApp => {
-    const own = listBundles(app).flatMap((it) => present.get(it) ?? []);
-    if (own.length === 0) return listShownSubsets(listBundles(app)).length > 0 ? toRemovedApp(app) : app;
-    if (!listBundles(app).some(hasParts)) return app;
-    const distinct = new Map(own.map((it) => [`${it.stage}/${it.cluster.name}`, it]));
-    return mergeAppSubsets([...distinct.values()].map((it) => ({ ...it, app: nameOn(app, it.cluster) })));
+    const ownBundles = listOwnBundles(app, context);
+    const ownSubsets = ownBundles.flatMap((it) => present.get(it) ?? []);
+    if (ownSubsets.length > 0) return applySubsetVersions(app, ownSubsets, context);
+    return listShownSubsets(ownBundles).length > 0 ? toRemovedApp(app) : app;
   });
+
+  // Then add the locations, both of the whole text and of each app.
   const subsets = listShownSubsets(bundles);
+  const isChangeOfSomeClusters = places !== undefined && only === undefined;
   // Without stages, the counts in a text show where a failure or a wait is.
-  const showsClusters = subsets.some((it) => it.stage !== unnamedStage) || (places !== undefined && only === undefined);
-  const listAppSubsets = (app: NamedApp) => listShownSubsets([...listBundles(app), ...listUnlistedBundles(app, listed, context)]);
-  const located = addLocations({ ...named, listed }, { subsets: showsClusters ? subsets : [], getSubsets: listAppSubsets });
+  const showsClusters = isChangeOfSomeClusters || subsets.some((it) => it.stage !== unnamedStage);
+  const getSubsets = (app: NamedApp) =>
+    listShownSubsets([...listOwnBundles(app, context), ...listUnlistedBundles(app, listed, context)]);
+  const located = addLocations({ ...named, listed }, { subsets: showsClusters ? subsets : [], getSubsets });
+  if (!hasPartialStage) return located;
+  // The subsets now include the implied stages, so an app that has subsets does not repeat its stage.
   const withoutStage = ({ stage: _stage, ...app }: NamedApp) => app;
-  return isPartial
-    ? { ...located, listed: located.listed.map((it) => (listAppSubsets(it).length > 0 ? withoutStage(it) : it)) }
-    : located;
+  return { ...located, listed: located.listed.map((it) => (getSubsets(it).length > 0 ? withoutStage(it) : it)) };
+}
+
+/** An app without a bundle of its own stands for all bundles of the text. */
+function listOwnBundles({ bundle }: NamedApp, { bundles }: AppClustersContext): readonly string[] {
+  return bundle ? [bundle] : bundles;
+}
+
+/** If the app's content differs between clusters (`BundleFacts.parts`), names it once for each subset, and merges the results. */
+function applySubsetVersions(app: NamedApp, subsets: readonly BundleSubset[], context: AppClustersContext): NamedApp {
+  const { rollout, nameOn } = context;
+  const hasParts = (name: string) => rollout.targetBundles?.byName.get(name)?.facts.parts !== undefined;
+  if (!listOwnBundles(app, context).some(hasParts)) return app;
+  const distinct = new Map(subsets.map((it) => [`${it.stage}/${it.cluster.name}`, it]));
+  return mergeAppSubsets([...distinct.values()].map((it) => ({ ...it, app: nameOn(app, it.cluster) })));
 }
 
 /**

@@ -84,7 +84,10 @@ export function buildBundlesReport(params: MessageParams, landings: BundlesRepor
   };
 }
 
-/** See `BundlesReport.text`. A report needs no message of its own if the rollout's success is near. */
+/**
+ * A hash of the bundles' state (`BundlesReport.text`): `isCurrentExceptCauses` compares it with the last sent one. undefined if
+ * the bundles need no message of their own, for example because the rollout's success is near (`confirming`).
+ */
 export function getBundlesFingerprint({ rollout, journal }: Sources): string | undefined {
   const { targetBundles, phase, confirming, gitRepo } = rollout;
   if (targetBundles?.isWritten !== true || (confirming && !hasEarlySuccess(rollout)) || getHelmOpName(gitRepo.name) !== null)
@@ -113,7 +116,7 @@ function hasEarlySuccess(rollout: Rollout): boolean {
   return new Set(changed.map((it) => it.phase)).size > 1;
 }
 
-/** See `HistoryData.causes`. */
+/** A hash of what fails, where and why (`HistoryData.causes`); undefined if nothing fails. */
 export function getCausesFingerprint(rollout: Rollout): string | undefined {
   const failed = listFailedApps(rollout);
   if (rollout.phase !== "failed" && failed.length === 0) return undefined;
@@ -152,6 +155,7 @@ function hasVariants({ record }: TargetBundle): boolean {
   return record.digests !== undefined;
 }
 
+/** True if a bundle that is still deploying shows a problem or modified resources. */
 function isUnready(bundle: TargetBundle, rollout: Rollout): boolean {
   if (bundle.phase !== "deploying") return false;
   const { causeId, waitingFor = [] } = computeAppHealth(bundle, rollout).commitVerdict ?? {};

@@ -10,7 +10,8 @@ import { hasLedgerUpdates } from "./pull-request-updates.ts";
 import { isNoChangeToBlame } from "../../pull-requests/job-culprits.ts";
 
 // Fleet passes every commit of a repository to all its GitRepos. These functions determine whether a message reports a change,
-// and of which commit.
+// and of which commit. For example, A changes an app, and B, which only edits the README, replaces A before A is ready. The
+// message about B's success then reports A's change, and must not be skipped as unchanged.
 
 export interface CommitChange {
   /** The value of `rollout.changed` in the message. */
@@ -22,21 +23,34 @@ export interface CommitChange {
 }
 
 export function computeCommitChange(params: MessageParams): CommitChange {
-  const { received, rule, rollout, admission, event, rolledBackFrom, journal } = params;
+  const { admission, event, rolledBackFrom, journal } = params;
   const seenCommits = listCommitsAfterQueue(params, journal.commits);
   const includesReplaced = listUnreportedChanges(seenCommits, event).length > 0;
-  const isSuccess = event === "GitRepoReady";
-  const arrivesNow = rollout.changed || (isSuccess && (hasRecoveredChanges(journal.commits) || hasUnreportedChange(seenCommits)));
-  // The outcome of a change that was replaced too soon is reported with this commit's outcome, unless an earlier mark shows it.
-  const isMarkedEarlier = isSuccess && getDestinationTraits(rule.config.type).marksCommits && isRunAlreadyMarked(journal.commits);
-  const changed = arrivesNow || (includesReplaced && event !== "GitRepoDeploying" && !isMarkedEarlier);
+  const changed = reportsOwnChange(params, seenCommits) || (includesReplaced && reportsReplacedOutcome(params));
   const isForwards = rolledBackFrom === "" && admission.relation !== "diverged";
-  // The receiver already shows this failure: it is older than the commit, and is not that of an additional app.
-  const wasFailing =
-    received.hasOpenFailure && params.focus?.isAdditional !== true && rollout.failure?.standingSinceMs !== undefined;
-  const isSamePhase = { deploying: true, ready: !received.hasOpenFailure, failed: wasFailing }[rollout.phase];
   const hasNoUpdates = !changed && !includesReplaced && !hasLedgerUpdates(params);
-  return { changed, includesReplaced, isUnchanged: hasNoUpdates && isForwards && isSamePhase };
+  return { changed, includesReplaced, isUnchanged: hasNoUpdates && isForwards && keepsReceiverHealth(params) };
+}
+
+/** True if Fleet shows a change now, or if this success is the first report that an earlier observed change runs. */
+function reportsOwnChange({ rollout, event, journal }: MessageParams, seenCommits: readonly SeenCommit[]): boolean {
+  if (rollout.changed) return true;
+  return event === "GitRepoReady" && (hasRecoveredChanges(journal.commits) || hasUnreportedChange(seenCommits));
+}
+
+/** The outcome of a change that was replaced too soon is reported with this commit's outcome, unless an earlier mark shows it. */
+function reportsReplacedOutcome({ rule, event, journal }: MessageParams): boolean {
+  if (event === "GitRepoDeploying") return false;
+  const marksSuccess = event === "GitRepoReady" && getDestinationTraits(rule.config.type).marksCommits;
+  return !(marksSuccess && isRunAlreadyMarked(journal.commits));
+}
+
+/** False if the message is a recovery, or a failure that the receiver does not show yet. */
+function keepsReceiverHealth({ rollout, received, focus }: MessageParams): boolean {
+  if (rollout.phase === "deploying") return true;
+  if (rollout.phase === "ready") return !received.hasOpenFailure;
+  // The receiver already shows this failure: it is older than the commit, and is not that of an additional app.
+  return received.hasOpenFailure && focus?.isAdditional !== true && rollout.failure?.standingSinceMs !== undefined;
 }
 
 /** True if `unchanged: skip` suppresses the message. An outcome is still sent if the receiver shows a state that needs one. */
@@ -105,6 +119,7 @@ export function addBlamedCommits(params: MessageParams, message: Message, graph:
   const unreported = listUnreportedChanges(listCommitsAfterQueue(params, params.journal.commits), event);
   const cause = unreported.find((it) => it.commit === rollout.failure?.causeCommit)?.commit;
   if (cause === undefined) return message;
+  // The commit that caused the failure is blamed, and so is each commit with a result that is not newer than it.
   const commits = [...new Set([cause, ...commitResults.map((it) => it.commit)])];
   if (commits.map((it) => graph.relation(it, cause)).includes("unknownYet")) return null;
   return { ...message, blamed: commits.filter((it) => graph.relation(it, cause) !== "behind") };

@@ -27,6 +27,10 @@ import { getRolloutChanges } from "./since-last-run.ts";
 import type { AffectedClusterFilter } from "./app-clusters.ts";
 import type { LedgerContext } from "./evaluate-entries.ts";
 
+// A comment or a per-app status names the apps of a change with their versions, such as `shop` 1.2. Fleet shows only the current
+// versions, so each entry stores its own in `details.apps`. They follow Fleet while the entry is open, but must not take the
+// version of a later change: if #12 deploys `shop` 1.2 and #14 then deploys 1.3, #12 must not name 1.3.
+
 type Sources = Pick<MessageParams, "rollout" | "ledger" | "journal">;
 
 /**
@@ -91,28 +95,29 @@ function areVersionsHidden({ state, pendingMatch }: Entry, { targetBundles }: Ro
   return isEntryOpen(state) && pendingMatch === undefined && targetBundles?.isWritten === false;
 }
 
-/** For an unhealthy change, only the unhealthy apps are named. */
+/** The bundles whose apps the entry names. For a change with a problem, those are only the bundles that have the problem. */
 function selectBundlesToName(entry: Entry, rollout: Rollout): readonly string[] {
   const { status, jobError, by } = entry.state;
+  // The change broke Fleet's Job.
   if (status === "failed" && jobError !== undefined) return findEntryUnreadableBundles(entry, rollout);
   const own = listChangedBundles(entry, rollout);
+  // The Job failed halfway, and blocks only the bundles that it did not write.
   const unwritten = jobError === undefined ? undefined : findUnwrittenBundles(entry, rollout);
   if (unwritten?.length && isPartlyApplied(rollout)) return unwritten;
-  const unhealthy =
-    status === "open" && entry.details.cause?.podFault !== undefined ? findUnhealthyBundle(entry, rollout) : undefined;
-  const isFailing = status === "failed" || (status === "heldUp" && by === undefined);
-  const candidateLists = isFailing
-    ? [listFailingBundleNames(rollout), listFailedApps(rollout).map((it) => it.name)]
-    : [[unhealthy?.facts.name]];
-  return candidateLists.map((some) => own.filter((it) => some.includes(it))).find((it) => it.length > 0) ?? own;
+  const selectOwnAmong = (names: readonly (string | undefined)[]) =>
+    own.some((it) => names.includes(it)) ? own.filter((it) => names.includes(it)) : undefined;
+  // The change fails, or is blocked by a failure that is not attributed to another landing.
+  if (status === "failed" || (status === "heldUp" && by === undefined))
+    return selectOwnAmong(listFailingBundleNames(rollout)) ?? selectOwnAmong(listFailedApps(rollout).map((it) => it.name)) ?? own;
+  const hasFailingPods = status === "open" && entry.details.cause?.podFault !== undefined;
+  return hasFailingPods ? (selectOwnAmong([findUnhealthyBundle(entry, rollout)?.facts.name]) ?? own) : own;
 }
 
 /** A comment lists this many of the apps that have failed. */
 const failedAppsMax = 20;
 
 function recordApps(entry: Entry, { bundles, before }: { bundles: readonly string[]; before: Ledger }, sources: Sources): Entry {
-  const { status, changedSince, wasDeployed } = entry.state;
-  const isEdited = changedSince !== undefined || (wasDeployed === true && entry.content !== "whole");
+  const { status } = entry.state;
   const ownChanges = correctByRunningImages(entry, sources);
   // A replaced change shows the version that a later change deployed instead.
   const changes = (status === "changed" ? getRolloutChanges(sources) : undefined) ?? ownChanges ?? getRolloutChanges(sources);
@@ -123,11 +128,15 @@ function recordApps(entry: Entry, { bundles, before }: { bundles: readonly strin
   const isGone = bundles.length > 0 && bundles.every((it) => sources.rollout.targetBundles?.byName.has(it) !== true);
   const on = located.on ?? (isGone ? entry.details.apps?.on : undefined);
   const current = keepPreviousWording(on === undefined ? located : { ...located, on }, entry, before);
-  const hasLaterVersion = status !== "changed" && (isEdited || isChangedAgainLater(entry, sources));
+  const hasLaterVersion = status !== "changed" && (wasEditedAfterRunning(entry) || isChangedAgainLater(entry, sources));
   const apps = hasLaterVersion ? removeLaterVersions(current, entry) : current;
   return isSameValue([apps, ownChanges], [entry.details.apps, entry.details.changes])
     ? entry
     : withEntryDetails(entry, { apps, ...(ownChanges && { changes: ownChanges }) });
+}
+
+function wasEditedAfterRunning({ state, content }: Entry): boolean {
+  return state.changedSince !== undefined || (state.wasDeployed === true && content !== "whole");
 }
 
 /**
@@ -172,14 +181,17 @@ function addNewlyFailedApps(entry: Entry, before: Ledger, sources: Sources & { r
     failing.length > 0 || (entry.bundles === undefined && state.commit === rollout.key.commit && rollout.phase === "failed");
   const mayAddApps = now >= state.ms + moreAppsDelayMs;
   const next = recordApps(entry, { bundles: [...new Set([...named, ...(mayAddApps ? failing : [])])], before }, sources);
-  const growth = countApps(next.details.apps) - countApps(apps);
+  const addedCount = countApps(next.details.apps) - countApps(apps);
+  const reportAgain = () => setEntryState(next, { ...state, ms: now }, ledger.version + 1);
+  if (addedCount > 0) return reportAgain();
+  if (addedCount < 0) return entry;
+  const [previousLocation, location] = [apps?.on, next.details.apps?.on];
   // An upgrade of Signalman must not rewrite a failure only because it can name the stage now.
-  if (growth === 0 && apps?.on === undefined && next.details.apps?.on !== undefined) return entry;
-  const hasSpread =
-    growth === 0 && isStillFailing && next.details.apps?.on?.stages.some((it) => apps?.on?.stages.includes(it) !== true);
-  if (growth > 0 || hasSpread === true) return setEntryState(next, { ...state, ms: now }, ledger.version + 1);
+  if (previousLocation === undefined && location !== undefined) return entry;
+  const hasNewStage = location?.stages.some((it) => previousLocation?.stages.includes(it) !== true) === true;
+  if (isStillFailing && hasNewStage) return reportAgain();
   // Nothing new is reported. The same apps are refreshed while Fleet still has the commit that failed.
-  return growth === 0 && state.commit === rollout.key.commit ? next : entry;
+  return state.commit === rollout.key.commit ? next : entry;
 }
 
 function countApps(apps: NamedApps | undefined): number {
@@ -193,6 +205,7 @@ function hasBroken(entry: Entry, { name, bundle, during }: FailedApp, { entries 
   return isLast && during === "thisCommit" && bundle.changedBy !== "";
 }
 
+/** An earlier release stored the apps without the names of their bundles. */
 function isLegacyData(apps: NamedApps | undefined): boolean {
   return apps?.listed.every((it) => it.bundle === undefined) === true;
 }
@@ -204,6 +217,7 @@ function findRemovedAppName(bundle: string, { entry, before }: { entry: Entry; b
   return app && { name: app.name, ...(app.stage && { stage: app.stage }) };
 }
 
+/** True if a landing of a later rollout has changed one of the same bundles. */
 function isChangedAgainLater(entry: Entry, { ledger: { entries }, rollout }: Sources): boolean {
   const isLater = (it: Entry) => it.introducedBy !== entry.introducedBy && it.impact === "own" && !isEntryAbsent(it);
   const later = entry.introducedBy === rollout.key.commit ? [] : entries.slice(entries.indexOf(entry)).filter(isLater);

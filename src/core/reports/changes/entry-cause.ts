@@ -21,6 +21,9 @@ import { listChangedClusters } from "../../pull-requests/changed-clusters.ts";
 import { serializeCause } from "../../released/cause.ts";
 import { getFailureCause } from "../../message/sentences/failure-sentence.ts";
 
+// A rollout has one verdict, but its entries may have changed different bundles. If #12 breaks `shop` and #13 breaks `cart`, each
+// must show the error of its own app. These functions find the verdict and the cause for the bundles of one entry.
+
 const causeMax = 240;
 
 /**
@@ -70,7 +73,7 @@ export function shortenCause(text: string): string {
   return truncateError(stripRestartCount(toOneLine(splitKubectlHint(text)[0])), causeMax);
 }
 
-/** The verdict on the entry's bundles: on the first that fails or waits, or else their counts. */
+/** The verdict on the entry's bundles. If its text names stages, a failure lists only the clusters that the entry changed. */
 export function getEntryVerdict(entry: Entry, rollout: Rollout): MessageRollout {
   const verdict = getBundlesVerdict(entry, rollout);
   const { failure, clusters } = verdict;
@@ -91,10 +94,12 @@ function findFailureBeforeJob({ bundles, state }: Pick<Entry, "bundles" | "state
   return listFailedApps(rollout).find((it) => it.during === "anotherCommit" && bundles?.includes(it.name) !== false)?.verdict;
 }
 
+/** The verdict on the first of the entry's bundles that fails or waits, or else the rollout with their cluster counts. */
 function getBundlesVerdict({ bundles, state, details: { apps } }: Entry, rollout: Rollout): MessageRollout {
   const { targetBundles } = rollout;
   const own = findFailureBeforeJob({ bundles, state }, rollout);
   if (own !== undefined) return toMessageRollout({ ...own, applied: true });
+  // The entry may have changed any bundle, or Fleet has not written its bundles, so only the whole rollout describes it.
   if (bundles === undefined || state.jobError !== undefined || targetBundles?.isWritten !== true)
     return toMessageRollout(rollout);
   // The cause should be that of an app which the text names.

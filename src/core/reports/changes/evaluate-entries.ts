@@ -33,6 +33,10 @@ import type { Entry } from "../../pull-requests/entry.ts";
 import { recordDeployedTags } from "../../pull-requests/bundle-tags.ts";
 import { type AppResolver, createAppResolver } from "../../app/app-resolver.ts";
 
+// Gives the ledger's entries their outcomes from Fleet's current commit. Where the rule uses the outcomes of single bundles
+// (`usesBundleOutcomes`), a success can be partial: if #12 updates `shop` and #13 breaks `cart` in the same rollout, #12 is
+// "deployed" and #13 is "failed", although the GitRepo as a whole fails.
+
 export interface LedgerContext extends ReportContext {
   /** Includes the rollout. */
   readonly journal: Journal;
@@ -91,13 +95,18 @@ function applyFailures(ledger: Ledger, context: LedgerContext): Ledger {
   const { failure } = rollout;
   const isByBundle = usesBundleOutcomes(rule);
   const numberPrefix = getNumberPrefix(rule);
-  const bundleFailures = failure !== null || isByBundle ? toBundleFailures(listBundleVerdicts(rollout), context) : [];
-  if (failure === null) return markCulpritsFailed(ledger, bundleFailures, numberPrefix);
+  if (failure === null) {
+    // A single bundle can fail before the whole rollout does.
+    const earlyFailures = isByBundle ? toBundleFailures(listBundleVerdicts(rollout), context) : [];
+    return markCulpritsFailed(ledger, earlyFailures, numberPrefix);
+  }
+  const bundleFailures = toBundleFailures(listBundleVerdicts(rollout), context);
   const rolloutFailure = toFailureSnapshot({ ...rollout, failure }, context);
   const job = getFailedJob(ledger, { rollout, failure: rolloutFailure });
-  const blocked = job === undefined ? ledger : applyFailuresBeforeJob(applyJobFailure(ledger, job, numberPrefix), context);
+  const afterJob = job === undefined ? ledger : applyFailuresBeforeJob(applyJobFailure(ledger, job, numberPrefix), context);
+  // The rollout's own failure is the fallback. `applyJobFailure` has handled a Job's, and no change is blamed for a stall.
   const blamesWhole = bundleFailures.length === 0 && job === undefined && failure.isStall !== true;
-  const blamed = markCulpritsFailed(blocked, blamesWhole ? [rolloutFailure] : bundleFailures, numberPrefix);
+  const blamed = markCulpritsFailed(afterJob, blamesWhole ? [rolloutFailure] : bundleFailures, numberPrefix);
   const isPartial = isByBundle && isPartlyApplied(rollout);
   return markEntriesBlocked(
     blamed,
@@ -163,26 +172,30 @@ function applySuccesses(ledger: Ledger, snapshot: TargetSnapshot, context: Ledge
     : ran;
 }
 
+/** For a rollout that is not ready: tests whether all bundles of an entry run, and lists the other apps that fail meanwhile. */
 function describePartialSuccess(
   { byName, leaving, isSettled }: TargetBundles,
   ledger: Ledger,
   { rule, rollout, now }: LedgerContext,
 ): Pick<SuccessSnapshot, "hasSettled" | "getOtherFailingApps"> {
-  const hasRunOnItsClusters = (entry: Entry, name: string) =>
-    getEntryHealthySinceMs(entry, byName.get(name)) + rule.timing.settleMs <= now;
-  // A bundle that no longer exists counts as ready, once it has left all clusters (`leaving`, below).
-  const runsWithCommit = (entry: Entry, name: string) =>
-    isSettled && ((byName.get(name)?.phase ?? "ready") === "ready" || hasRunOnItsClusters(entry, name));
-  const runs = (entry: Entry, name: string) =>
-    !leaving.has(name) &&
-    (runsWithCommit(entry, name) || (byName.get(name)?.isHealthyAfterJobFailure === true && isIntact(entry, ledger)));
+  const isBundleRunning = (entry: Entry, name: string) => {
+    // A removed bundle counts as ready only once it has left all clusters.
+    if (leaving.has(name)) return false;
+    const bundle = byName.get(name);
+    if (isSettled && (bundle === undefined || bundle.phase === "ready")) return true;
+    // The bundle is not ready everywhere, but has been healthy for long enough on the clusters that the entry changed.
+    if (isSettled && getEntryHealthySinceMs(entry, bundle) + rule.timing.settleMs <= now) return true;
+    return bundle?.isHealthyAfterJobFailure === true && isIntact(entry, ledger);
+  };
   const hasFailed = (it: TargetBundle) => (isSettled ? it.phase === "failed" && !it.isSkipped : it.failed !== undefined);
   const failing = [...byName].flatMap(([name, it]) => (hasFailed(it) ? name : [])).sort();
   // A change that was reverted within the same poll has had no impact, but its revert is pending until its bundles run.
   const awaitsBundles = ({ impact, state }: Entry) => impact === "own" || state.isRevertPending === true;
   return {
     hasSettled: (entry) =>
-      awaitsBundles(entry) && entry.pendingMatch === undefined && getEntryBundles(entry)?.every((it) => runs(entry, it)) === true,
+      awaitsBundles(entry) &&
+      entry.pendingMatch === undefined &&
+      getEntryBundles(entry)?.every((it) => isBundleRunning(entry, it)) === true,
     getOtherFailingApps: (entry) => {
       // The entry's own app can fail in another stage. It must not be listed as an app that the entry did not change.
       const others = failing.filter((it) => getEntryBundles(entry)?.includes(it) !== true);
@@ -222,6 +235,7 @@ function toBundleFailures(verdicts: ReturnType<typeof listBundleVerdicts>, conte
   });
 }
 
+/** `rollout` is the verdict on one bundle, or on the whole GitRepo. `isUnaffected` exempts an entry from the failure. */
 function toFailureSnapshot(
   rollout: Rollout & { readonly failure: Failure },
   { rule, rollout: whole, journal, now }: LedgerContext,

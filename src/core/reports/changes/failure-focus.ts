@@ -26,13 +26,16 @@ export function selectFailureFocus({ rule: { config }, rollout, ledger, received
   const reported = new Set(listReportedFailing(received, rollout));
   const { acknowledged } = received;
   const isCommitReported = acknowledged?.commit === key.commit && isFailureEvent(acknowledged.event);
-  const quoted = isGitRepoFailure(failure) ? undefined : failed.find((it) => isQuoted(it, failure));
-  const unreported = failed.find((it) => !reported.has(it.name));
+  const quotedApp = isGitRepoFailure(failure) ? undefined : failed.find((it) => isQuoted(it, failure));
+  const unreportedApp = failed.find((it) => !reported.has(it.name));
   // A commit's own failure is reported first. Any other follows in a separate message.
   const isCommitFailureDue = !isCommitReported && (failure.standingSinceMs === undefined || isGitRepoFailure(failure));
-  const first = isCommitFailureDue ? quoted : (unreported ?? quoted);
+  const first = isCommitFailureDue ? quotedApp : (unreportedApp ?? quotedApp);
+  // The failure is that of the whole GitRepo, such as a failed Job, or it quotes none of the failed apps.
   if (first === undefined) return { named: [], isAdditional: false, failing: [...reported] };
+  // With a single bundle, there is no other app to leave out.
   if (rollout.bundles < 2) return { named: [], isAdditional: false, failing: [...new Set([...reported, first.name])] };
+  // Apps share a message if the same commit and the same changes broke them, and all or none of them were reported.
   const toReasonKey = ({ name, verdict }: FailedApp) =>
     JSON.stringify([reported.has(name), verdict.failure?.causeCommit, findFailedChanges(ledger, name).map(getEntryId)]);
   const reason = toReasonKey(first);

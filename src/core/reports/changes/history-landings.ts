@@ -19,6 +19,10 @@ import { resolvePullRequests, stripPullRequestState } from "./pull-request-updat
 import { selectUpdatedEntries } from "./select-entries.ts";
 import type { BundlesReport } from "../../message/history/bundles-report.ts";
 
+// A history lists pushes (entries with the number 0) as well as pull requests, and also lists them for each bundle. This file
+// selects those entries from the ledger, and gets their titles and authors from git. The ledger has a "gap" if it is new, or if
+// the host could not list the landings between two commits (`moveLedgerTo`).
+
 /**
  * The maximum number of pushes whose title is fetched, as after a restart. Each costs a request, so older pushes get no title.
  */
@@ -38,49 +42,48 @@ export function collectHistoryLandings(
     hasLedgerGap(params) ? mayAffectGitRepo(entry.location) : mayHaveChanged(entry) && !changesNoBundle(entry);
   // A commit without a change continues the previous rollout, so the history keeps that rollout's last change.
   const isQuiet = journal.commits.at(-1)?.change === "none" && !message.rollout.changed && !hasLedgerGap(params);
-  const last = isQuiet ? undefined : findLastChange(params);
+  const lastChange = isQuiet ? undefined : findLastChange(params);
   const ofBundles = selectBundleEntries(params);
   const unapplied = ledger.entries.filter((it) => it.state.jobError !== undefined && !isEntryAbsent(it));
-  const pushed = [...new Set([...ofBundles, ...updates, ...unapplied, ...(last ? [last] : [])])].filter((it) => it.number === 0);
+
+  const named = new Set([...ofBundles, ...updates, ...unapplied, ...(lastChange ? [lastChange] : [])]);
+  const pushed = [...named].filter((it) => it.number === 0);
   const untitled = pushed.filter((it) => affectsTarget(it) && graph.commitText?.(it.commit) === null).slice(-fetchedPushesMax);
   // Reading a commit's landing queues the query that also fetches its title. `map` queues all queries at once.
   const isQueryPending = untitled.map((it) => graph.landings("", it.commit)).includes("unknownYet");
-  const lastPullRequests = resolvePullRequests(last ? [last] : [], graph);
-  const matched = resolvePullRequests([...new Set([...ofBundles, ...unapplied])], graph);
-  if (isQueryPending || lastPullRequests === null || matched === null) return null;
-  const toPush = ({ commit, impact, state }: Entry) => {
-    const { firstLine: title, author } = toMessageCommitText(graph.commitText?.(commit) ?? { firstLine: "", author: "" });
-    const url = buildCommitUrls({ ...message, commit }).commitUrl;
-    return {
-      number: 0,
-      mergeCommit: commit,
-      headSha: commit,
-      title,
-      url,
-      author,
-      impact: getReportedImpact({ impact, state }),
-      state,
-    };
-  };
+  const lastPullRequests = resolvePullRequests(lastChange ? [lastChange] : [], graph);
+  const pullRequests = resolvePullRequests([...new Set([...ofBundles, ...unapplied])], graph);
+  if (isQueryPending || lastPullRequests === null || pullRequests === null) return null;
+
+  const toPush = (entry: Entry) => describePush(entry, message, graph);
+  const toLanding = (entry: Entry) => pullRequests.find((it) => it.number === entry.number) ?? toPush(entry);
   const merges = updates.flatMap(({ number, commit }) => {
     const mergedMs = graph.commitText?.(commit)?.mergedMs;
     return number === 0 || mergedMs === undefined ? [] : [[commit, mergedMs] as const];
   });
   const ofCommit = ledger.entries.filter((it) => it.commit === rollout.key.commit);
   const landings = ofBundles.map((entry) => ({
-    ...(matched.find((it) => it.number === entry.number) ?? toPush(entry)),
+    ...toLanding(entry),
     state: entry.state,
     bundles: entry.bundles,
     isShared: !isCertainCause(entry) || undefined,
   }));
   return {
     ofBundles: landings,
-    unapplied: unapplied.map((entry) => matched.find((it) => it.number === entry.number) ?? toPush(entry)),
+    unapplied: unapplied.map(toLanding),
     pushes: updates.filter((it) => it.number === 0).map(toPush),
-    lastChange: last && stripPullRequestState(lastPullRequests[0] ?? toPush(last)),
+    lastChange: lastChange && stripPullRequestState(lastPullRequests[0] ?? toPush(lastChange)),
     mergedMs: Object.fromEntries(merges),
     isCommitIdle: (ofCommit.length > 0 && !ofCommit.some(affectsTarget)) || undefined,
   };
+}
+
+/** Describes a push in the form of a pull request. The title and the author are "" if the commit's text was not fetched. */
+function describePush({ commit, impact, state }: Entry, message: Message, graph: CommitGraph) {
+  const { firstLine: title, author } = toMessageCommitText(graph.commitText?.(commit) ?? { firstLine: "", author: "" });
+  const url = buildCommitUrls({ ...message, commit }).commitUrl;
+  const reportedImpact = getReportedImpact({ impact, state });
+  return { number: 0, mergeCommit: commit, headSha: commit, title, url, author, impact: reportedImpact, state };
 }
 
 /**

@@ -15,7 +15,8 @@ import { isFailureEvent } from "../../delivery/stream/event-meaning.ts";
 import type { MessageParams } from "../context.ts";
 import { isEntryWanted, mayShowProgress, showsEntryStatus } from "./pull-request-rules.ts";
 
-// Selects the ledger entries that a message lists.
+// Selects the ledger entries that a message lists. A status or a comment shows a state on each pull request (`showsEntryStatus`),
+// so it gets the entries whose state must be written. Other destinations get a list, such as the pull requests of a success.
 
 /** The entries that the event is about, and the others that have a new state. */
 export function selectUpdatedEntries(params: MessageParams): {
@@ -44,31 +45,36 @@ function selectListedEntries(
   { rule, received, rollout, event }: MessageParams,
   isUpdated: (entry: Entry) => boolean,
 ): readonly Entry[] {
-  const showsStatus = showsEntryStatus(rule);
   if (event === "GitRepoRolledBack") return entries.filter((it) => it.state.status === "rolledBack" && isUpdated(it));
-  // A message about another bundle's outcome acknowledged the entries that were open then, without reporting them.
-  const isUnreported = ({ bundles, state }: Entry) =>
+  const showsStatus = showsEntryStatus(rule);
+  // A message about another bundle's outcome acknowledges the ledger's version, but does not report the entries that are open
+  // then. `isUpdated` is false for those, so a wait lists them unless they are much older than the rollout.
+  const mayHaveBeenOmitted = ({ bundles, state }: Entry) =>
     event === "GitRepoWaiting" && bundles !== undefined && rollout.startedMs - state.ms < rule.timing.notReadyDeadlineMs;
-  const needsNewStatus = (it: Entry) => it.state.changedSince === undefined && (isUpdated(it) || isUnreported(it));
-  const present = entries.filter((it) => !isEntryAbsent(it) && (!showsStatus || needsNewStatus(it)));
-  // A list includes each pull request only once, even if it fails and recovers later.
-  if (event === "GitRepoReady")
-    return present.filter(
-      (it) => isEntrySuccessful(it.state) && (showsStatus || (it.firstSuccess?.version ?? 0) > received.reportedVersion),
-    );
+  const needsNewStatus = (it: Entry) => it.state.changedSince === undefined && (isUpdated(it) || mayHaveBeenOmitted(it));
+  const candidates = entries.filter((it) => !isEntryAbsent(it) && (!showsStatus || needsNewStatus(it)));
+  if (event === "GitRepoReady") {
+    const successful = candidates.filter((it) => isEntrySuccessful(it.state));
+    // A list includes each pull request only once, even if it fails and recovers later.
+    return showsStatus ? successful : successful.filter((it) => (it.firstSuccess?.version ?? 0) > received.reportedVersion);
+  }
   if (event === "GitRepoDeploying")
-    return present.filter((it) => !showsStatus && isEntryOpen(it.state) && mayShowProgress(it, rule));
-  if (!isFailureEvent(event))
-    return present.filter(
-      (it) => it.state.status === "open" && mayHaveChanged(it) && !changesNoBundle(it) && !isUnaffectedByCause(it, rollout),
-    );
-  const isPreexisting = rollout.failure?.standingSinceMs !== undefined;
+    return showsStatus ? [] : candidates.filter((it) => isEntryOpen(it.state) && mayShowProgress(it, rule));
+  return isFailureEvent(event) ? selectForFailure(candidates, rollout) : candidates.filter((it) => isWaitingChange(it, rollout));
+}
+
+/** The entries that are blamed for the failure; if there are none, the entries that it blocks. */
+function selectForFailure(entries: readonly Entry[], { failure, key }: Rollout): readonly Entry[] {
+  const isNewFailure = failure?.standingSinceMs === undefined;
   // An entry counts if it got its state with this commit. For a new failure, so does one that may have changed any bundle.
-  const affected = present.filter(
-    ({ state, bundles }) => (!isPreexisting && bundles === undefined) || state.commit === rollout.key.commit,
-  );
+  const affected = entries.filter(({ state, bundles }) => state.commit === key.commit || (isNewFailure && bundles === undefined));
   const failed = affected.filter((it) => it.state.status === "failed");
   return failed.length > 0 ? failed : affected.filter((it) => it.state.status === "heldUp");
+}
+
+function isWaitingChange(entry: Entry, rollout: Rollout): boolean {
+  const isOpenChange = entry.state.status === "open" && mayHaveChanged(entry) && !changesNoBundle(entry);
+  return isOpenChange && !isUnaffectedByCause(entry, rollout);
 }
 
 /**
@@ -82,7 +88,7 @@ function isUnaffectedByCause({ bundles }: Entry, rollout: Rollout): boolean {
   return rollout.causeId !== undefined && own?.every(isHealthy) === true;
 }
 
-/** See `Rows.settling`. */
+/** The open pull requests whose bundles are not updating, failed or paused on any cluster (`Rows.settling`). */
 export function listSettlingPullRequests(
   { entries }: Ledger,
   { rule, rollout }: Pick<MessageParams, "rule" | "rollout">,

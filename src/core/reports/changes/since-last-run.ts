@@ -12,7 +12,8 @@ import type { MessageParams } from "../context.ts";
 import { listBundlesOnTarget, addValueTagImages } from "./versions.ts";
 
 // `Journal.lastRun` records the target's bundles as they last ran. A message compares Fleet's bundles with that record, to list
-// what the rollout adds, changes and removes.
+// what the rollout adds, changes and removes. For example, A runs `shop` 1.2, and B brings 1.3. While B deploys, `bundles` still
+// has 1.2, and `touched` lists `shop`. At B's success, `bundles` gets 1.3, `changes` keeps the difference, and `touched` is gone.
 
 /**
  * Copies `lastRun` from a stream's journal, `before`, into the next one, and updates it. Returns the same journal if it is
@@ -21,13 +22,14 @@ import { listBundlesOnTarget, addValueTagImages } from "./versions.ts";
 export function updateLastRun(journal: Journal, { before, rollout }: { before: Journal; rollout: Rollout }): Journal {
   const stored = mergePartialRun(before.lastRun ?? createInitialRun(before, rollout), rollout.key.commit);
   const run = recordPartialRun(trackTouchedBundles(stored, { runs: before.runs, rollout }), rollout);
-  const hasAnotherRun = journal.runs !== before.runs;
-  const previous = hasAnotherRun ? before.runs : run.previous;
+  const hasRunningCommitChanged = journal.runs !== before.runs;
+  const previous = hasRunningCommitChanged ? before.runs : run.previous;
   let lastRun = run;
   if (rollout.phase === "ready")
     lastRun = { previous, bundles: snapshotBundles(rollout, run), changes: computeChanges(run, rollout) };
-  // Every cluster has turned out to run the previous commit, while Fleet's current commit has failed.
-  else if (hasAnotherRun) lastRun = { previous, bundles: snapshotBundles(rollout, run), touched: [] };
+  // Every cluster has turned out to run the previous commit, while Fleet's current commit has failed. `touched: []` records that
+  // another commit has come, and has changed no bundle yet.
+  else if (hasRunningCommitChanged) lastRun = { previous, bundles: snapshotBundles(rollout, run), touched: [] };
   return isSameRun(lastRun, journal.lastRun) ? journal : { ...journal, lastRun };
 }
 

@@ -57,26 +57,33 @@ export function listBundlesOnTarget({ targetBundles }: Rollout): readonly Bundle
 
 /** Adds the images that a rollout changes in Helm values, and drops those that the workloads contradict. */
 export function addValueTagImages(changes: RolloutChanges, sources: Sources): RolloutChanges {
-  const { before = [], edits } = sources.ledger.tags ?? {};
+  const { before = [] } = sources.ledger.tags ?? {};
   const current = listValueTags(sources);
   const addImages = (change: BundleChange): BundleChange => {
     const findTags = (bundles: readonly BundleTags[]) => bundles.find((it) => it.name === change.name)?.tags ?? [];
     const added = findTags(current).filter((tag) => !findTags(before).some((it) => isSameVersion(it, tag)));
     const replaced = findTags(before).filter((tag) => !findTags(current).some((it) => isSameVersion(it, tag)));
-    // A tag that the diff removed counts as this target's previous tag only if the diff removed no other tag of that image.
-    const removed = normalizeVersions(edits?.removed ?? []);
-    const isSole = (tag: Version) => removed.filter((it) => it.name === tag.name).length === 1;
-    const { gitRepo, target, targetBundles } = sources.rollout;
-    const { stage = target || gitRepo.app?.stage } = targetBundles?.byName.get(change.name)?.values ?? {};
-    const stageTags = edits?.removed.filter((it) => isInStageFile(it, { gitRepo: gitRepo.name, bundle: change.name, stage }));
-    const previousByDiff = stageTags?.length === 1 ? stageTags : removed.filter(isSole);
-    const previous = replaced.length > 0 ? replaced : previousByDiff;
+    const previous = replaced.length > 0 ? replaced : findPreviousTagsInDiff(change.name, sources);
     const images = markSetInValues(listImageChanges(previous, added), change.name, sources.rollout);
     return images.length === 0 ? change : { ...change, images: [...images, ...(change.images ?? [])].slice(0, changedImagesMax) };
   };
   const correct = (it: BundleChange) =>
     confirmImageChanges(current.length === 0 ? it : addImages(it), sources.rollout.targetBundles?.byName.get(it.name)?.facts);
   return { ...changes, added: changes.added.map(correct), changed: changes.changed.map(correct) };
+}
+
+/**
+ * Infers a bundle's previous tags from the lines that the landings removed. A diff may cover several stages, so a tag counts only
+ * if it is the only one removed from the file of the bundle's stage, or else the only removed tag of its image.
+ */
+function findPreviousTagsInDiff(bundle: string, { rollout, ledger }: Sources): readonly Version[] {
+  const { gitRepo, target, targetBundles } = rollout;
+  const removed = ledger.tags?.edits?.removed ?? [];
+  const { stage = target || gitRepo.app?.stage } = targetBundles?.byName.get(bundle)?.values ?? {};
+  const inStageFile = removed.filter((it) => isInStageFile(it, { gitRepo: gitRepo.name, bundle, stage }));
+  if (inStageFile.length === 1) return inStageFile;
+  const distinct = normalizeVersions(removed);
+  return distinct.filter((tag) => distinct.filter((it) => it.name === tag.name).length === 1);
 }
 
 /** The chart versions of a HelmOp, which has them instead of a commit. A version range is omitted. */

@@ -21,18 +21,17 @@ import { getEntryVerdict } from "../changes/entry-cause.ts";
 import { isEntryWanted, getNumberPrefix } from "../changes/pull-request-rules.ts";
 import type { MessageParams } from "../context.ts";
 import { verdictTexts } from "../../message/sentences/verdict-labels.ts";
+
 // With `scope: apps`, a stream still follows the whole GitRepo, which determines the order and the messages. But the status of a
 // commit comes from the commit's ledger entry. Only a commit that is not in the ledger gets the whole GitRepo's outcome.
+// For example, if A breaks `shop` and B then updates `cart`, B gets a success although the GitRepo still fails.
 
 type Sources = Pick<MessageParams, "rule" | "rollout" | "journal" | "ledger">;
 
 /** A commit's status from its own apps; undefined if it gets the outcome of the whole GitRepo. */
 function getCommitStatus(commit: string, sources: Sources): OwnStatus | undefined {
-  const { rule, rollout, journal, ledger } = sources;
-  // A pinned commit is a release, so its status covers all landings that it added, but none that it removed.
-  const isReleased = (it: Entry) => it.introducedBy === commit && (!isEntryAbsent(it) || it.lastPresentIn === commit);
-  const belongsToCommit = (it: Entry) => it.commit === commit || (rollout.gitRepo.revision !== "" && isReleased(it));
-  const entries = ledger.entries.filter((it) => belongsToCommit(it) && getCherryPickName(it) === undefined);
+  const { rule, rollout, journal } = sources;
+  const entries = listCommitEntries(commit, sources);
   const isUnapplied = commit === rollout.key.commit && rollout.failure !== null && !rollout.applied && !isPartlyApplied(rollout);
   const isUnrelated = entries.length > 0 && entries.every((it) => it.state.status === "unchanged");
   // Fleet has applied nothing of the commit. It gets the GitRepo's failure, unless the ledger has a more specific status.
@@ -47,6 +46,14 @@ function getCommitStatus(commit: string, sources: Sources): OwnStatus | undefine
     getEntryStatus(it, { isCurrent: commit === rollout.key.commit }, sources),
   );
   return worstFirst.flatMap((state) => statuses.findLast((it) => it.state === state) ?? [])[0];
+}
+
+/** The entries that decide a commit's status. A pinned commit is a release, so it also has the landings that it added. */
+function listCommitEntries(commit: string, { rollout, ledger }: Sources): readonly Entry[] {
+  const isPinned = rollout.gitRepo.revision !== "";
+  const isInRelease = (it: Entry) => it.introducedBy === commit && (!isEntryAbsent(it) || it.lastPresentIn === commit);
+  const belongsToCommit = (it: Entry) => it.commit === commit || (isPinned && isInRelease(it));
+  return ledger.entries.filter((it) => belongsToCommit(it) && getCherryPickName(it) === undefined);
 }
 
 const worstFirst = ["failure", "error", "pending", "success"] as const;
@@ -96,6 +103,7 @@ function getNoOpStatus(commit: string, { rule, rollout, journal, ledger }: Sourc
   const isKnown = entries.length === 0 ? seenCommit?.change === "none" : entries.every(isImpactKnown);
   // Until Fleet's commit is confirmed, Fleet's ids may belong to another commit.
   const isSettled = commit !== rollout.key.commit || rollout.targetBundles?.isSettled === true;
+  // Even under `unchanged: skip`, a commit gets "No changes" if it shows a result from a later commit, such as "rolledBack".
   const showsReplacedResult =
     seenCommit !== undefined && seenCommit.shows !== "" && seenCommit.shows !== "ended" && !isCommitOpen(seenCommit);
   const isSkipped = rule.unchanged === "skip" && !showsReplacedResult;
@@ -163,6 +171,7 @@ export function buildAppStatuses(params: MessageParams): OwnStatuses | undefined
     waiting.filter((it) => it.version > received.reportedVersion && isEntryReportable(it)).map((it) => it.commit),
   );
   const openCommits = new Set(journal.commits.filter(isCommitOpen).map((it) => it.commit));
+  // These commits get their status in any case. The commit of another waiting entry gets one only before an outcome (below).
   const due = new Set([
     ...updated.map((it) => it.commit),
     ...withWaitUpdate,
@@ -170,27 +179,31 @@ export function buildAppStatuses(params: MessageParams): OwnStatuses | undefined
     ...commitResults.flatMap((it) => (it.result === "rolledBack" ? [] : it.commit)),
     rollout.key.commit,
   ]);
-  const order = new Set([...ledger.entries.map((it) => it.commit), ...due]);
-  const all = [...order].flatMap((commit) => {
-    const status = due.has(commit) || waiting.some((it) => it.commit === commit) ? getCommitStatus(commit, params) : undefined;
+  const oldestFirst = [...new Set([...ledger.entries.map((it) => it.commit), ...due])];
+  const candidates = oldestFirst.filter((commit) => due.has(commit) || waiting.some((it) => it.commit === commit));
+  const statuses = candidates.flatMap((commit) => {
+    const status = getCommitStatus(commit, params);
     if (status === undefined) return [];
-    // An earlier commit keeps its pending text, unless its own apps have an update.
-    const keepsText =
-      status.state === "pending" &&
-      status.overwrites !== "pending" &&
-      commit !== rollout.key.commit &&
-      !withWaitUpdate.has(commit);
-    return [{ ...status, commit, ...(keepsText && { overwrites: "unlessPending" as const }) }];
+    const hasNewText = commit === rollout.key.commit || withWaitUpdate.has(commit);
+    return { ...(hasNewText ? status : keepPendingText(status)), commit };
   });
   // A commit that Fleet skipped needs a pending status only once a later commit has an outcome. Without a status, the `wait`
   // command would mistake that outcome for the skipped commit's.
-  const lastOutcome = all.findLastIndex(
-    (it) => it.state !== "pending" && it.overwrites !== "pending" && it.overwrites !== "unsuccessful",
-  );
+  const lastOutcomeIndex = statuses.findLastIndex((it) => it.state !== "pending" && !isOnlyCorrection(it));
   return {
-    commits: all.filter((it, index) => due.has(it.commit) || index < lastOutcome),
+    commits: statuses.filter((it, index) => due.has(it.commit) || index < lastOutcomeIndex),
     heads: buildHeadStatuses(updated, params),
   };
+}
+
+/** True if the status is written only over an existing one, as for a commit without changes under `unchanged: skip`. */
+function isOnlyCorrection({ overwrites }: OwnStatus): boolean {
+  return overwrites === "pending" || overwrites === "unsuccessful";
+}
+
+/** Prevents a pending status from replacing the text of a commit that is already pending. */
+function keepPendingText(status: OwnStatus): OwnStatus {
+  return status.state === "pending" && status.overwrites !== "pending" ? { ...status, overwrites: "unlessPending" } : status;
 }
 
 /** The statuses for the head commits of the updated pull requests, by number. A push has the number 0, and gets none. */

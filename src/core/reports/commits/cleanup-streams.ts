@@ -13,8 +13,8 @@ import { replaceStreamAccount } from "../../delivery/stream/attachment.ts";
 
 /**
  * Moves the pending marks to a cleanup stream, because the stream writes to another location from now on. The cleanup stream
- * closes them like any orphan, so new messages need not wait: the stream treats them as closed. Do not call while a message is in
- * flight.
+ * closes them ("No longer reported", see `orphanStream`), so new messages need not wait. For example, when a status context is
+ * renamed, it closes the pending statuses of the old context. Do not call while a message is in flight.
  */
 export function moveMarksToCleanup(state: DeliveryState, stream: StreamState, now: number): void {
   const delivery = state.deliveryByStream.get(stream.key);

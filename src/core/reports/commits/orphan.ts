@@ -16,7 +16,7 @@ import { isEntryAbsent, isEntrySuccessful, isEntryOpen, mayHaveChanged } from ".
 import { isEntryWanted } from "../changes/pull-request-rules.ts";
 import { resolvePullRequests } from "../changes/pull-request-updates.ts";
 import { withdrawWaitingMessages, appendUnnumbered } from "../../delivery/stream/queue.ts";
-import { listOpenCommits, showsSuccess } from "../../delivery/stream/journal.ts";
+import { type SeenCommit, listOpenCommits, showsSuccess } from "../../delivery/stream/journal.ts";
 import { type DeliveryState, closeStream, markUnsaved } from "../../delivery/stream/state.ts";
 import { isCleanupStream } from "../../delivery/stream/cleanup-identity.ts";
 import type { StreamState } from "../../delivery/stream/stream.ts";
@@ -27,6 +27,9 @@ import { setOrphanRule } from "../../delivery/stream/attachment.ts";
 import { addRemovedBundles } from "../changes/since-last-run.ts";
 import { setHostPages } from "../../message/links/commit-urls.ts";
 import { isRemovalRow } from "../../delivery/stream/rows.ts";
+
+// An orphan is a stream that has lost its GitRepo or its rule (see `OrphanReason`). For example, a GitRepo is deleted while its
+// commit is pending. The orphan sends one closing message, which ends that status, and `sweepOrphans` deletes it later.
 
 /** The streams of a deleted Notification are kept this long, under its name. */
 export const orphanKeptMs = 86_400_000;
@@ -49,8 +52,9 @@ export function orphanStream(state: DeliveryState, { stream, reason, graph = emp
   if (reason === "moved" || !(marksCommits || keepsRow)) return;
   if (marksCommits && (stream.rule === null || hasMarkLocationChanged(stream, stream.rule)))
     setOrphanRule(stream, buildClosingRule(stream, selectAccount(stream)));
+  const hasDroppedMarks = marksCommits && reason === "unreported" && dropDeniedMarks(stream);
+  if (hasDroppedMarks) markUnsaved(state, stream, { isUrgent: false, now });
   // A closing message that is already queued is enough, unless some of its marks have just been dropped.
-  if (marksCommits && reason === "unreported" && dropDeniedMarks(stream)) markUnsaved(state, stream, { isUrgent: false, now });
   else if (stream.queue.some((it) => it.event === "GitRepoRemoved")) return;
   if (marksCommits) withdrawWaitingMessages(stream);
   const commitResults = marksCommits ? getClosingResults({ stream, reason, graph }) : [];
@@ -90,18 +94,17 @@ function getClosingResults({ stream, reason, graph }: Required<OrphanOptions>): 
   const { journal, destinationType } = stream;
   const open = listOpenCommits(journal);
   const deactivates = isGone(reason) && getDestinationTraits(destinationType).showsEnvironment;
-  // The last success stands for the current deployment, which has ended.
+  // A host that shows environments has the last success as its active deployment, which has now ended.
   const active = deactivates ? journal.commits.filter((it) => it.shows !== "deployed" && showsSuccess(it)).slice(-1) : [];
-  const commitResults = open.map(
-    ({ commit, ...seenCommit }): { commit: string; result: CommitResult["result"] | "unknownYet" } => {
-      if (reason !== "removed") return { commit, result: "unreported" };
-      const result = getReplacedCommitResult({ commit, ...seenCommit }, journal, graph.relation);
-      if (result === "unknownYet") return { commit, result };
-      const hasRun = result === "deployed" || result === "ran";
-      if (!hasRun) return { commit, result: "removed" };
-      return { commit, result: deactivates ? "gone" : "ran" };
-    },
-  );
+  const getResult = (seenCommit: SeenCommit): CommitResult["result"] | "unknownYet" => {
+    if (reason !== "removed") return "unreported";
+    // The copy has no index in the journal, so `getContainedCommitResult` returns "ran" even if the running commit fails now.
+    const result = getReplacedCommitResult({ ...seenCommit }, journal, graph.relation);
+    if (result === "unknownYet") return result;
+    if (result !== "deployed" && result !== "ran") return "removed";
+    return deactivates ? "gone" : "ran";
+  };
+  const commitResults = open.map((it) => ({ commit: it.commit, result: getResult(it) }));
   // A per-app status may be pending on a commit that Fleet skipped, which is not in the journal.
   const appEntries = stream.rule !== null && hasAppScope(stream.rule) ? stream.ledger.entries : [];
   for (const { commit, state } of appEntries)
@@ -187,7 +190,7 @@ function getExpiryMs(stream: StreamState): number {
 
 /**
  * True if the GitRepo and the rule still exist, which bounds the number of such streams. They may resume; send-result.ts
- * abandons their old messages.
+ * abandons their old messages. Of the streams without clusters ("vacant"), only the GitRepo's own, which has no subject, is kept.
  */
 function isKeptIndefinitely({ orphanedFor, identity }: StreamState): boolean {
   return orphanedFor === "muted" || orphanedFor === "suspended" || (orphanedFor === "vacant" && identity.subject === "");
@@ -201,11 +204,8 @@ function isClosed(stream: StreamState): boolean {
 /** True if the orphan still tries to send its last messages or to close marks. Other orphans only keep their queue. */
 function isStillReporting(stream: StreamState): boolean {
   const { queue, orphanedFor, destinationType } = stream;
-  const sendsFinalMessage = orphanedFor === "removed" || orphanedFor === "vacant";
-  return (
-    (queue.length > 0 || awaitsGitToClose(stream)) &&
-    (sendsFinalMessage || (orphanedFor === "unreported" && getDestinationTraits(destinationType).marksCommits))
-  );
+  if (queue.length === 0 && !awaitsGitToClose(stream)) return false;
+  return isGone(orphanedFor) || (orphanedFor === "unreported" && getDestinationTraits(destinationType).marksCommits);
 }
 
 function abandon(stream: StreamState): DeliveryEffect[] {

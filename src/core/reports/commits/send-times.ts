@@ -37,6 +37,7 @@ interface Pauses {
 
 const newCausePauses: Pauses = { pauseMs: 0, ageRatio: pendingUpdateRatio, perPullRequestMs: 0 };
 
+/** The pauses for each value of the destination's trait `followsText`. */
 const textUpdatePauses = {
   closely: { pauseMs: limits.pendingUpdateMs, ageRatio: pendingUpdateRatio, perPullRequestMs: 0 },
   loosely: { pauseMs: slowUpdateMs, ageRatio: slowUpdateRatio, perPullRequestMs: commentUpdateMs },
