@@ -16,27 +16,36 @@ import { type HeadMessage, type SendAction, getJoinMode } from "./joining.ts";
 
 // Decides which stream resolves an alert, for both apps and clusters. A stream **holds** an alert while it has the alert open, or
 // has a queued message with its key. Every holder except the last delegates the resolve to another holder, its successor.
+// For example, one commit breaks the apps web and api, which share a pager alert. When web recovers, its resolve is acknowledged
+// without a request ("leave"). When api recovers, no other holder is left, so its resolve is sent.
 
 type PendingResolve = Pick<HeadMessage, "stream" | "message">;
 
 /** How long the resolve of an app that may have moved waits for another stream to take over its alert. */
 const takeOverMs = 60_000;
 
-/**
- * Decides what to do with a stored message that opens or resolves an alert. A successor must have stored its reference to the
- * alert first, or a crash loses the resolve.
- */
+/** Decides what to do with a stored message that opens or resolves an alert. */
 export function decideAlertAction(state: DeliveryState, pending: HeadMessage, now: number): SendAction {
-  const { stream, message } = pending;
+  const { message } = pending;
   const isResolve = message.appUpdate === undefined ? message.endsFailure === true : message.rollout.failure === null;
   if (!isResolve) return isWaitingForResolveCopy(state, pending) ? "wait" : "send";
-  const cause = getMessageCause(message);
-  // A chat gets one message for each cluster and each app, but only one for a whole repository.
-  const isOnlyLastSent =
-    getJoinMode(pending) !== "message" || (message.sharedUpdate !== undefined && message.cluster === undefined);
-  if (cause === undefined || !isOnlyLastSent || isCleanupStream(stream.identity)) return "send";
+  return isOnlyLastResolveSent(pending) ? decideSharedResolve(state, pending, now) : "send";
+}
+
+function isOnlyLastResolveSent(pending: HeadMessage): boolean {
+  const { stream, message } = pending;
+  // A message without a cause shares no alert, and a cleanup stream only copies a resolve to a previous receiver.
+  if (getMessageCause(message) === undefined || isCleanupStream(stream.identity)) return false;
+  // A chat, which joins whole messages, gets a resolve for each cluster and each app, but only one for a whole repository.
+  const isAboutRepository = message.sharedUpdate !== undefined && message.cluster === undefined;
+  return getJoinMode(pending) !== "message" || isAboutRepository;
+}
+
+/** The resolve is left only to a stream that has stored its reference to the alert, or a crash would lose the resolve. */
+function decideSharedResolve(state: DeliveryState, pending: HeadMessage, now: number): SendAction {
+  const { stream, message } = pending;
   // This stream has joined the alert again since it queued the resolve, so the alert stays open.
-  if (hasOpenAlert(stream, cause)) return isStored(stream) ? "leave" : "wait";
+  if (hasOpenAlert(stream, getMessageCause(message))) return isStored(stream) ? "leave" : "wait";
   if (now < message.createdMs + takeOverMs && mayBeTakenOver(state, pending)) return "wait";
   if (findAlertSuccessor(state, pending, isStored) !== undefined) return "leave";
   // No holder qualifies as a successor yet. A muted holder counts here if its GitRepo awaits evaluation, which may resume it.
@@ -116,6 +125,7 @@ function getMessageAlertKey({ appUpdate, sharedUpdate }: Message): string | unde
   return (appUpdate ?? sharedUpdate)?.alertKey;
 }
 
+/** True if all of the stream's numbered messages are stored, and with them its shared alert. */
 function isStored({ stored, sequence }: StreamState): boolean {
   return stored.sequence >= sequence;
 }
@@ -125,18 +135,19 @@ function maySend(stream: StreamState): boolean {
   return !isStreamMuted(stream) && stream.rule?.suspended !== true;
 }
 
-/**
- * An app's stream resolves its alert even when its GitRepo is deleted. Other streams then send only what they have already
- * queued.
- */
 function mayResolveAlert({ identity, orphanedFor, queue }: StreamState): boolean {
-  return isAppStream(identity) || (!isCleanupStream(identity) && (orphanedFor !== "removed" || queue.length > 0));
+  // An app's stream resolves its alert even when its GitRepo is deleted.
+  if (isAppStream(identity)) return true;
+  if (isCleanupStream(identity)) return false;
+  // Once the GitRepo is deleted, other streams send only what they have already queued.
+  return orphanedFor !== "removed" || queue.length > 0;
 }
 
 /** True if the app may still fail at this pager, under another target or destination (reports/apps/moved-alerts.ts). */
 function mayBeTakenOver(state: DeliveryState, pending: HeadMessage): boolean {
   if (pending.message.appUpdate?.mayHaveMoved !== true) return false;
-  return pending.rule.targets.targets.length > 1 || listStreamsAtPager(state, pending).some((it) => it.orphanedFor === "");
+  const isStillEvaluated = (it: StreamState) => it.orphanedFor === "";
+  return pending.rule.targets.targets.length > 1 || listStreamsAtPager(state, pending).some(isStillEvaluated);
 }
 
 /**

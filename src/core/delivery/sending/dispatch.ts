@@ -24,6 +24,10 @@ import { type HeadMessage, type SendAction, getJoinMode, collectJoinedMessages, 
 import { decideAlertAction } from "./alert-resolves.ts";
 import { delegateToSibling } from "./send-result.ts";
 
+// Runs at the end of each step, and moves the first message of each queue (its **head**) towards its receiver. For example, one
+// dispatch records the intent of a new message, the next finds the intent stored and returns the send. A **side lane** is a
+// separate endpoint for "No changes" messages. **Siblings** are streams whose messages have the same cause, and may be joined.
+
 /**
  * Advances the first message of every due stream (see `HeadPhase`). Returns the due sends in the order of `getSendRank`, as many
  * as each endpoint can take. An endpoint that keeps failing gets one request at a time. In that case the stream and repository
@@ -48,13 +52,9 @@ export function dispatchMessages(state: DeliveryState, now: number): DeliveryEff
       delegated.push(stream);
       continue;
     }
-    const { phase } = stream.head;
-    // A stream that waits for a write is added again after the write. A side lane keeps its streams, because every dispatch
-    // counts them.
-    if (phase === "storing" && address.isSideLane !== true) state.active.delete(stream);
-    else state.active.sleep(stream, getPauseEndMs(stream), phase === "stored" ? address : undefined);
+    scheduleNextVisit(state, stream, address);
     const [message] = stream.queue;
-    if (message === undefined || phase !== "stored" || getPauseEndMs(stream) > now) continue;
+    if (message === undefined || stream.head.phase !== "stored" || getPauseEndMs(stream) > now) continue;
     if (endpoints.getAvailableMs(address) > now) continue;
     // null means that the endpoint is not being probed. Failures then do not affect the order.
     const failures = endpoints.countFailures(address);
@@ -68,6 +68,15 @@ export function dispatchMessages(state: DeliveryState, now: number): DeliveryEff
   // blocks all streams of the GitRepo.
   for (const { gitRepoUid } of delegated) if (gitRepoUid !== "") state.toEvaluate.add(gitRepoUid);
   return sends;
+}
+
+function scheduleNextVisit({ active }: DeliveryState, stream: StreamState, address: EndpointAddress): void {
+  const { phase } = stream.head;
+  // `handleSaveResult` adds the stream again after the write. A side lane keeps its streams, because `SideLanes.admit` counts
+  // them in every dispatch.
+  if (phase === "storing" && address.isSideLane !== true) active.delete(stream);
+  // Only a stored message also waits until its endpoint can take a request.
+  else active.sleep(stream, getPauseEndMs(stream), phase === "stored" ? address : undefined);
 }
 
 /**

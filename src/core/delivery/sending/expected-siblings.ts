@@ -3,6 +3,10 @@ import { type ExpectedUpdate, type SiblingWait, siblingNames } from "../stream/s
 import type { DeliveryState } from "../stream/state.ts";
 import type { StreamState } from "../stream/stream.ts";
 
+// Decides whether a message about an app waits for its **siblings**, the messages of other apps with the same cause, so that they
+// can be joined. For example, one commit changes web and api, and web is ready first. The stream of api's GitRepo lists api's
+// success in its **forecast** of expected updates, so web's message waits for it, until `SiblingWait.untilMs` at the latest.
+
 /**
  * Updates that began further apart than this count as having different causes. It is long enough for a one-minute polling
  * interval and Fleet's Job.
@@ -30,6 +34,7 @@ export function* listExpectedSiblings(state: DeliveryState, wait: SiblingWait): 
 export function hasSiblingBehind(state: DeliveryState, { branch, earlierCommits, folders, gitRepoUid }: SiblingWait): boolean {
   const isBehind = (it: StreamState) =>
     isReporting(it) && it.gitRepoUid !== gitRepoUid && (folders === "all" || readsAny(it.forecast?.paths, folders));
+  // A cause that affects the whole branch may need no commit, so a GitRepo whose Job is still running is behind too.
   if (folders === "all" && state.siblings.has(siblingNames.applying(branch), isBehind)) return true;
   return earlierCommits.some((commit) => state.siblings.has(siblingNames.stillAt(branch, commit), isBehind));
 }
@@ -63,7 +68,7 @@ export function shouldWaitForSiblings(
   return state.siblings.has(siblingNames.holding(cause), isAlmostReady);
 }
 
-/** An orphan is no longer evaluated, so its forecast is out of date. */
+/** A stream that has lost its GitRepo, rule or clusters is no longer evaluated, so its forecast is out of date. */
 function isReporting(stream: StreamState): boolean {
   return stream.orphanedFor === "";
 }

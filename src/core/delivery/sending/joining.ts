@@ -22,6 +22,9 @@ import { type AppUpdate, buildAlertKey } from "../../message/app-update.ts";
  * in its own stream, which guarantees its order and delivery. Only two things are shared:
  * - One request carries the first messages of several streams (`collectJoinedMessages`).
  * - Several streams use the same alert key (`selectSharedAlert`), and only the last resolve is sent (alert-resolves.ts).
+ *
+ * For example, one commit breaks ten apps. Each app's stream queues an AppFailed, and Slack gets one message with ten **parts**.
+ * Streams whose messages have the same cause are **siblings**.
  */
 
 /** A stream's first message, with the stream and its rule. */
@@ -103,7 +106,7 @@ function mayJoin(pending: HeadMessage): boolean {
   return getJoinMode(pending) !== undefined && head.parkedFor !== "Refused" && head.parkedFor !== "TemplateFailed";
 }
 
-/** Equal for messages that one sentence can describe. A failed request is retried with the same parts. */
+/** Equal for messages that one sentence can describe. Each `a && b` adds the fact `b` to the key only in the case `a`. */
 function computeJoinKey({ message, rule, stream: { head } }: HeadMessage): string {
   const { event, installation, commit, appUpdate } = message;
   const { harm, isLater, podFault, isReduced, removal, isStillEdited, remark } = appUpdate ?? {};
@@ -124,6 +127,7 @@ function computeJoinKey({ message, rule, stream: { head } }: HeadMessage): strin
     details,
     // Messages that were created for a chat have the same cause but different keys. A request resolves only one key.
     isPager(rule.config) && appUpdate?.alertKey,
+    // The parts of a failed request have the same `sentMs`, so they are retried together, and without new parts.
     head.failures > 0 && head.sentMs,
   ]);
 }
@@ -131,24 +135,32 @@ function computeJoinKey({ message, rule, stream: { head } }: HeadMessage): strin
 /** The alert that a new failure joins, or opens for its siblings too; undefined if the failure gets its app's own alert. */
 export function selectSharedAlert(state: DeliveryState, pending: HeadMessage, wait: SiblingWait): SharedAlert | undefined {
   const { appUpdate } = pending.message;
+  // "edited": the app's resources are ready, and only differ from git.
   if (appUpdate === undefined || appUpdate.harm === "edited") return undefined;
   const origin = hashFacts([wait.cause, computeRouteKey(pending), pending.rule.installation]);
   const open = state.siblings.find(
     siblingNames.alerting(origin),
     (it) => it.sharedAlert !== undefined && coversFailure(it.sharedAlert, wait, appUpdate),
   );
+  // `escalations` counts the further keys that one stream has opened, so a new member starts without them.
   if (open !== undefined) return open.sharedAlert && { ...open.sharedAlert, escalations: undefined };
+  if (!expectsMoreFailures(state, appUpdate, wait)) return undefined;
+  return { ...newUnsharedAlert(pending), origin, sinceMs: wait.sinceMs };
+}
+
+/** True if enough other apps are expected to fail for the same cause that the first failure opens an alert for them all. */
+function expectsMoreFailures(state: DeliveryState, { harm, server, count }: AppUpdate, wait: SiblingWait): boolean {
   const likelyCount = new Set([...listExpectedSiblings(state, wait)].flatMap((it) => (it.isLikely ? [it.app] : []))).size;
   // "blocked" is a failure of Fleet's Job. A Job fails without warning, so the number of failures that will follow cannot be
   // predicted. Any sign of another failure is then enough: a broken server, an expected failure, or a GitRepo that is behind.
-  const isShared =
-    appUpdate.harm === "blocked"
-      ? appUpdate.server !== undefined || likelyCount > 0 || hasSiblingBehind(state, wait)
-      : likelyCount > 0 && isManyApps(appUpdate.count + likelyCount);
-  return isShared ? { ...newUnsharedAlert(pending), origin, sinceMs: wait.sinceMs } : undefined;
+  if (harm === "blocked") return server !== undefined || likelyCount > 0 || hasSiblingBehind(state, wait);
+  return likelyCount > 0 && isManyApps(count + likelyCount);
 }
 
-/** An alert that no other stream can join. By default it has a key that no other alert has. */
+/**
+ * An alert that no other failure can join, because its `origin`, by which `selectSharedAlert` finds alerts, is its own id. By
+ * default its key has the app's name and the time, so that no other alert has it.
+ */
 export function newUnsharedAlert(
   { stream: { identity }, rule, message: { createdMs } }: HeadMessage,
   givenKey?: string,

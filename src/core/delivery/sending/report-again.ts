@@ -10,7 +10,8 @@ import { endAcknowledged } from "../stream/received.ts";
 
 /**
  * Makes other streams report again after this stream has closed its marks. The closing marks may have overwritten marks that
- * another stream wrote, or is writing, under the same name on the same commit.
+ * another stream wrote, or is writing, under the same name on the same commit. For example, a Notification is replaced by one
+ * with the same context, and the old stream's "No longer reported" arrives after the new stream's status.
  */
 export function reportOthersAgain(
   state: DeliveryState,
@@ -21,7 +22,8 @@ export function reportOthersAgain(
   if (!getDestinationTraits(destinationType).marksCommits || last === undefined) return;
   for (const other of state.streamsByRepository.list(parseRepositoryKey(repo))) {
     const isSameSlot = other.markName === markName && other.destinationType === destinationType;
-    if (other.key === key || other.orphanedFor !== "" || !isSameSlot) continue;
+    const isReporting = other.orphanedFor === "";
+    if (other.key === key || !isReporting || !isSameSlot) continue;
     const isClosed = (commit: string | undefined) => closed.some((it) => it.commit === commit);
     if (isClosed(other.acknowledged?.commit)) reportAgain(state, other, now);
     const hasNotBegunReporting = other.acknowledged === null && other.origin === "";
@@ -40,7 +42,8 @@ function beginReporting(state: DeliveryState, { stream, commit }: { stream: Stre
 
 /**
  * Records that the last reported mark was overwritten, so that it is sent again. Does nothing if no mark was reported, or the
- * mark already counts as closed ("GitRepoRemoved"). The rollout is then reported anyway, whatever its phase.
+ * mark already counts as closed. The event "GitRepoRemoved" stands for a closed mark: after it, `isPhaseUnreported` is true for
+ * every phase of the rollout.
  */
 export function reportAgain(state: DeliveryState, stream: StreamState, now: number): void {
   const { acknowledged } = stream;

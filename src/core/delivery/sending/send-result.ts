@@ -121,11 +121,15 @@ function markDelivered(state: DeliveryState, { stream, message }: { stream: Stre
   // The stream's rule or GitRepo is gone, so its messages close its marks.
   if (stream.orphanedFor === "unreported" || stream.orphanedFor === "removed")
     reportOthersAgain(state, { stream, closed: message.commitResults.filter(({ result }) => result !== "gone") }, now);
+  // Another stream closed this mark while the message was in flight, and may have overwritten it.
   if (stream.head.isClosed) reportAgain(state, stream, now);
   shiftDeliveredHead(stream, message, now);
 }
 
-/** Drops a failed message that was in flight when the stream became an orphan. Only closing messages are retried (orphan.ts). */
+/**
+ * Drops a failed message that was in flight when the stream lost its GitRepo, rule or clusters, and so became an orphan. An
+ * orphan with marks retries only the message that closes them, "GitRepoRemoved" (reports/commits/orphan.ts).
+ */
 function dropOrphanedMessage(stream: StreamState, { event }: Message): void {
   const isOrphan = stream.orphanedFor !== "" && stream.orphanedFor !== "moved";
   if (isOrphan && getDestinationTraits(stream.destinationType).marksCommits && event !== "GitRepoRemoved") dropHead(stream);

@@ -15,8 +15,9 @@ const preparedMax = 2;
 const gatherMs = 20_000;
 
 /**
- * Throttles "No changes" messages. They reach a git host through side lanes (see `getRuleAddress`), so that they do not delay
- * real changes. Each dispatch uses a new instance.
+ * Throttles "No changes" messages. In a repository with 100 GitRepos, a commit that changes only one can cause 99 such messages.
+ * They reach the git host through **side lanes**, separate endpoints that take one request at a time (`getRuleAddress`), so that
+ * they do not delay real changes. Each dispatch uses a new instance.
  */
 export class SideLanes {
   readonly #state: DeliveryState;
@@ -30,8 +31,8 @@ export class SideLanes {
   }
 
   /**
-   * False if the stream's message must stay queued. Only the next few marks get an intent. Most others will be replaced unsent,
-   * and each intent would cost a write later, to correct a mark that was never made.
+   * False if the stream's message must stay queued. Only the next few marks get an intent, the stored note that the receiver may
+   * see them. Most others will be replaced unsent, and each intent would cost a write to correct a mark that was never made.
    */
   admit(stream: StreamState, address: EndpointAddress): boolean {
     // Under `every` no message is replaced, so each one needs its intent.
@@ -43,9 +44,14 @@ export class SideLanes {
     if (keepsRow && phase === "queued") this.#gather(stream, address);
     // A message that waits for a retry is not counted, so that it blocks no other message.
     if (!marksCommits || notBeforeMs > this.#now) return true;
+    return this.#admitMark(stream, address);
+  }
+
+  /** Counts the stream in its lane. A queued mark is admitted if it is among the first `preparedMax` of an unpaused lane. */
+  #admitMark(stream: StreamState, address: EndpointAddress): boolean {
     const preparedCount = this.#prepared.get(address.endpoint) ?? 0;
     this.#prepared.set(address.endpoint, preparedCount + 1);
-    if (phase !== "queued") return true;
+    if (stream.head.phase !== "queued") return true;
     const availableMs = this.#state.endpoints.getAvailableMs(address);
     // Infinity is not a pause: the endpoint only waits for a response.
     const isPaused = availableMs > this.#now && availableMs !== Infinity;

@@ -11,7 +11,7 @@ import { waitForOtherProcess } from "../stream/queue-head.ts";
 import type { StreamState } from "../stream/stream.ts";
 import { type ReceiverPosition, listPossiblePositions } from "../stream/receiver-position.ts";
 import { raiseRevision, setStoredSequence } from "../stream/saves.ts";
-import { adoptPossiblePositions, adoptReceived } from "../stream/received.ts";
+import { adoptPossiblePositions, adoptReceived, setReportedVersion } from "../stream/received.ts";
 import { attachGitRepo } from "../stream/attachment.ts";
 import { adoptObserved, recordLedger } from "../stream/observed.ts";
 import { adoptStreamRows } from "../stream/rows.ts";
@@ -19,10 +19,12 @@ import { adoptThread } from "../stream/thread.ts";
 import { addAlertedReceiver } from "../stream/alerted-receivers.ts";
 import { setSharedAlert } from "../stream/siblings.ts";
 
-/**
- * Merges a late write of the Delivery by a previous Lease holder. Receivers may have seen its positions, and its unsent messages
- * must be sent. There is nothing to merge if only labels changed, or if the conflict is with this process's own write.
- */
+// A write can reach the API server after its sender has lost the Lease. For example, the previous holder stores message 8, after
+// this process has loaded the Delivery with message 7. Our next write then conflicts, and the two copies of each stream are
+// merged here. The receiver may have seen the other copy's **positions** (a commit, with the event reported for it), and that
+// copy's unsent messages must still be sent.
+
+/** Merges the stored Delivery. There is nothing to merge if only labels changed, or if it is this process's own write. */
 export function adoptConflictingWrite(
   state: DeliveryState,
   { delivery, stored }: { delivery: Delivery; stored: DeliveryDocument | null },
@@ -47,26 +49,10 @@ function adoptStream(state: DeliveryState, { stream, other }: { stream: StreamSt
   adoptAppRecords(stream, other);
   if (other.apps !== undefined) state.toEvaluate.add(stream.gitRepoUid);
   const isSending = stream.head.phase === "sending";
-  const isOtherRepository = parseRepositoryKey(stream.repo) !== parseRepositoryKey(other.repo);
-  // This process continues from the other copy (`continueFrom`) only while it has no message in flight.
-  const continuesFromOther =
-    !isSending && (isOtherRepository || getLastFinishedSequence(other) > getLastFinishedSequence(stream));
-  const ownPositions = new Set(listPossiblePositions(stream).map((it) => `${it.epoch} ${it.commit}`));
-  const newPositions = listPositionsAfter(stream.acknowledged, other).filter(
-    (it) => !ownPositions.has(`${it.epoch} ${it.commit}`),
-  );
-  const hasOtherMessages = other.queue.some((it) => !stream.queue.some(({ id }) => id === it.id));
-  if (!continuesFromOther && !hasOtherMessages && newPositions.length === 0) return;
-  // Our queued messages are about the previous repository.
-  if (isOtherRepository && !isSending) dropQueue(stream);
-  if (continuesFromOther) continueFrom(stream, other);
-  else adoptPossiblePositions(stream, { possible: newPositions, hasOpenFailure: other.hasOpenFailure });
-  const takesLedger = !continuesFromOther && !isSending && needsOtherLedger(stream, other);
-  if (takesLedger) {
-    recordLedger(stream, other.ledger);
-    adoptReceived(stream, { ...stream, reportedVersion: other.reportedVersion });
-  }
-  adoptQueue(stream, other, { usesOtherLedger: continuesFromOther || takesLedger });
+  // A message in flight is acknowledged against our state, so that state is not replaced while we are sending.
+  if (!isSending && isOtherCopyAhead(stream, other)) continueFrom(stream, other);
+  else if (hasNewMessages(stream, other) || listNewPositions(stream, other).length > 0) addToOwnCopy(stream, other);
+  else return;
   // Reevaluate with the adopted state. That also requeues the messages in `toRequeue`.
   if (followsGit(stream)) state.toEvaluate.add(stream.gitRepoUid);
   if (!isSending) waitForOtherProcess(stream, now);
@@ -81,17 +67,17 @@ function isOldCopy(other: StreamState, stream: StreamState): boolean {
   );
 }
 
-/**
- * True if both processes have finished the same messages, and the previous Lease holder has queued an update from its ledger.
- * Such messages refer to a version of that ledger, so the stream must continue with it.
- */
-function needsOtherLedger(stream: StreamState, other: StreamState): boolean {
-  const hasFinishedSameMessages = getLastFinishedSequence(other) === getLastFinishedSequence(stream);
-  return hasFinishedSameMessages && hasQueuedLedgerUpdate(other);
+/** True if the previous holder has finished more messages. A copy about another repository counts as having switched to it. */
+function isOtherCopyAhead(stream: StreamState, other: StreamState): boolean {
+  return isOtherRepository(stream, other) || getLastFinishedSequence(other) > getLastFinishedSequence(stream);
 }
 
-function hasQueuedLedgerUpdate({ queue }: StreamState): boolean {
-  return queue.some((it) => it.ledgerVersion !== undefined);
+function isOtherRepository(stream: StreamState, other: StreamState): boolean {
+  return parseRepositoryKey(stream.repo) !== parseRepositoryKey(other.repo);
+}
+
+function hasNewMessages(stream: StreamState, other: StreamState): boolean {
+  return other.queue.some((it) => !stream.queue.some(({ id }) => id === it.id));
 }
 
 /** The sequence number of the last finished message; 0 if none was stored or sent. */
@@ -101,10 +87,10 @@ function getLastFinishedSequence({ queue, sequence, stored }: StreamState): numb
   return waiting === undefined ? sequence : waiting.sequence - 1;
 }
 
-/**
- * Takes over the state of a previous Lease holder that has sent more than this process, or has switched to another repository.
- */
+/** Replaces our state with the previous holder's, which is ahead, and merges the queues. */
 function continueFrom(stream: StreamState, other: StreamState): void {
+  // Our queued messages are about the previous repository.
+  if (isOtherRepository(stream, other)) dropQueue(stream);
   attachGitRepo(stream, { uid: stream.gitRepoUid, repo: other.repo, app: stream.app ?? other.app });
   adoptObserved(stream, other);
   adoptReceived(stream, other);
@@ -112,17 +98,37 @@ function continueFrom(stream: StreamState, other: StreamState): void {
   adoptThread(stream, other);
   for (const receiver of other.alerted ?? []) addAlertedReceiver(stream, receiver);
   clearUnanswered(stream);
+  adoptQueue(stream, other, { usesOtherLedger: true });
+}
+
+/** Keeps our state, and adds what the previous holder may have sent or has queued. */
+function addToOwnCopy(stream: StreamState, other: StreamState): void {
+  adoptPossiblePositions(stream, { possible: listNewPositions(stream, other), hasOpenFailure: other.hasOpenFailure });
+  const usesOtherLedger = stream.head.phase !== "sending" && needsOtherLedger(stream, other);
+  if (usesOtherLedger) {
+    recordLedger(stream, other.ledger);
+    setReportedVersion(stream, other.reportedVersion);
+  }
+  adoptQueue(stream, other, { usesOtherLedger });
 }
 
 /**
- * The positions in the other process's copy that follow `acknowledged`; the receiver is past the earlier ones. Returns all
- * positions if the copy does not contain `acknowledged`.
+ * True if both processes have finished the same messages, and the previous Lease holder has queued an update from its ledger.
+ * Such messages refer to a version of that ledger, so the stream must continue with it.
  */
-function listPositionsAfter(acknowledged: ReceiverPosition | null, other: StreamState): readonly ReceiverPosition[] {
+function needsOtherLedger(stream: StreamState, other: StreamState): boolean {
+  const hasFinishedSameMessages = getLastFinishedSequence(other) === getLastFinishedSequence(stream);
+  return hasFinishedSameMessages && other.queue.some((it) => it.ledgerVersion !== undefined);
+}
+
+/** The positions that only the other copy has, except those before our acknowledged position: the receiver is past them. */
+function listNewPositions(stream: StreamState, other: StreamState): readonly ReceiverPosition[] {
+  const toKey = ({ epoch, commit }: ReceiverPosition) => `${epoch} ${commit}`;
+  const ownKeys = new Set(listPossiblePositions(stream).map(toKey));
+  const acknowledgedKey = stream.acknowledged && toKey(stream.acknowledged);
   const positions = listPossiblePositions(other);
-  return positions.slice(
-    positions.findLastIndex((it) => it.epoch === acknowledged?.epoch && it.commit === acknowledged.commit) + 1,
-  );
+  const later = positions.slice(positions.findLastIndex((it) => toKey(it) === acknowledgedKey) + 1);
+  return later.filter((it) => !ownKeys.has(toKey(it)));
 }
 
 /**
@@ -147,14 +153,17 @@ function adoptQueue(stream: StreamState, other: StreamState, { usesOtherLedger }
   // The previous holder may have sent a message that it withdrew. A repeat must use the same id.
   const unanswered = other.unanswered ?? stream.unanswered;
   const sequence = Math.max(stream.stored.sequence, other.sequence);
+  // The installation's name and the shared alert are stored with a message, and later messages build on them to resolve its
+  // alert. So both come from the copy that stored the highest number.
   const hasOtherLastNumber = other.sequence >= stream.stored.sequence;
   const { installation } = hasOtherLastNumber ? other : stream;
   if (hasOtherLastNumber) setSharedAlert(stream, other.sharedAlert);
   // The Delivery has the messages up to this number. After another conflict, they must not count as our own.
   setStoredSequence(stream, sequence);
   if (stream.rule?.order === "latest" && own.length > 0) {
-    // Our message replaces the previous holder's, but reuses that message and its id if both report the same event. A stream
-    // about rollouts does not keep our message, because the next evaluation composes it again.
+    // Under `latest`, our message replaces the previous holder's. That one may have arrived, so it becomes `unanswered`: if our
+    // next message reports the same event, `assignNumberAndId` (queue.ts) repeats it under its id instead. A stream about
+    // rollouts drops our message too, because the next evaluation composes it again.
     const queue = followsGit(stream) ? inFlight : [...inFlight, ...own];
     adoptMergedQueue(stream, {
       queue,
@@ -177,7 +186,7 @@ function appendUnlessDuplicate(stream: StreamState, message: Message): void {
   if (last === undefined || !isSameEvent(last, message)) appendMessage(stream, message);
 }
 
-/** True if the stream reports rollouts and is not an orphan. */
+/** True if the stream reports rollouts and is still evaluated, which it is not as an orphan (orphan-state.ts). */
 function followsGit({ identity, orphanedFor }: StreamState): boolean {
   return isAboutRollouts(identity) && orphanedFor === "";
 }

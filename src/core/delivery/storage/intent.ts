@@ -4,40 +4,43 @@ import { getDestinationTraits } from "../../destination/traits.ts";
 import { listRewritableCommits } from "../stream/journal.ts";
 import { markShownStatesUnknown } from "../stream/shown-states.ts";
 import type { StreamState } from "../stream/stream.ts";
-import { isSamePosition, getMessagePosition } from "../stream/receiver-position.ts";
+import { type ReceiverPosition, isSamePosition, getMessagePosition } from "../stream/receiver-position.ts";
 import { recordJournal } from "../stream/observed.ts";
 import { addPossiblePosition } from "../stream/received.ts";
 
-/**
- * Records, for the next write, that the receiver may soon see the message. Within an epoch each commit descends from the one
- * before, so the latest entry per epoch is enough to detect a stale commit or a rollback. If that entry replaces a different one,
- * the receiver may have either. Its event is then "any", and no success or failure counts as reported.
- *
- * If the receiver's state can be read back, the intent is coarse: "deploying X" is stored as "X, with any event". Its success or
- * failure can then be sent without another write.
- */
+// An **intent** is a stored note that the receiver may see a position (a commit, with an event). It is written before the message
+// is sent, because a crash can lose the response. For example, if "b is ready" may have arrived, the next process must not report
+// b's parent as a new commit. See why-intents-are-stored-first.md.
+
+/** Records, for the next write, that the receiver may soon see the message. */
 export function recordIntent(stream: StreamState, message: Message): void {
   const position = getMessagePosition(message);
-  const { repeatsMessage, showsEnvironment } = getDestinationTraits(stream.destinationType);
-  const isCoarse = !repeatsMessage && message.event === "GitRepoDeploying";
-  const earlier = stream.possible.find((it) => it.epoch === position.epoch);
-  const isUnambiguous = earlier === undefined || (isSamePosition(earlier, position) && earlier.event === position.event);
-  const event = isCoarse || !isUnambiguous ? "any" : position.event;
+  const event = selectIntentEvent(stream, position);
   // A GitHub deployment takes two requests. So any message may leave a deployment without a status, even after an outcome.
-  const mayLeavePending = showsEnvironment || message.event === "GitRepoDeploying";
-  // A "No changes" that is replaced unsent leaves nothing to correct. If it was sent, it stays true until a rollback.
-  // An empty `shows` means that no earlier message was intended for the commit.
-  const isFirstNoChanges =
-    message.isUnchanged === true && message.event === "GitRepoReady" && stream.journal.commits.at(-1)?.shows === "";
-  if (mayLeavePending || !isFirstNoChanges)
-    recordJournal(
-      stream,
-      markShownStatesUnknown(stream.journal, position.commit, {
-        commitResults: listMarkedResults(stream, message),
-        mayLeavePending,
-      }),
-    );
+  const mayLeavePending = getDestinationTraits(stream.destinationType).showsEnvironment || message.event === "GitRepoDeploying";
+  if (mayLeavePending || !isFirstNoChanges(stream, message)) {
+    const commitResults = listMarkedResults(stream, message);
+    recordJournal(stream, markShownStatesUnknown(stream.journal, position.commit, { commitResults, mayLeavePending }));
+  }
   addPossiblePosition(stream, { ...position, event }, message);
+}
+
+/** The event to store with the position. With "any", no success or failure counts as reported. */
+function selectIntentEvent({ destinationType, possible }: StreamState, position: ReceiverPosition): ReceiverPosition["event"] {
+  // If the receiver's state can be read back, "deploying X" covers every event of X, so its outcome needs no further write.
+  if (!getDestinationTraits(destinationType).repeatsMessage && position.event === "GitRepoDeploying") return "any";
+  // Only one position is kept for each epoch (`addPossiblePosition`). If it replaces another, the receiver may have either.
+  const replaced = possible.find((it) => it.epoch === position.epoch);
+  if (replaced === undefined) return position.event;
+  return isSamePosition(replaced, position) && replaced.event === position.event ? position.event : "any";
+}
+
+/**
+ * True for a "No changes" about a commit that has had no other message. The journal need not record it: if it is replaced unsent,
+ * there is nothing to correct, and if it is sent, it stays true until a rollback.
+ */
+function isFirstNoChanges({ journal }: StreamState, { isUnchanged, event }: Message): boolean {
+  return isUnchanged === true && event === "GitRepoReady" && journal.commits.at(-1)?.shows === "";
 }
 
 /** The marks that the message writes on other commits than the running one. */
@@ -46,19 +49,27 @@ function listMarkedResults({ destinationType }: StreamState, { event, commit, co
   return isMarked ? [...commitResults, { commit, result: "rolledBack" }] : commitResults;
 }
 
-/** A message is sent only if a stored intent covers it (src/core/delivery/storage/why-intents-are-stored-first.md). */
+/** True if the last successful write (`stream.stored`) covers the message, so that it may be sent. */
 export function isIntentStored(stream: StreamState, message: Message): boolean {
+  // A retry of a webhook must send the same bytes, so the message itself must be stored.
   if (getDestinationTraits(stream.destinationType).repeatsMessage) return stream.stored.messageId === message.id;
   // Store a new mark name before using it, so that its marks can be closed after a crash.
   if (stream.stored.markName !== stream.markName) return false;
-  // After a crash, a mark is written again only if the stored journal lists its commit as open. So that must be stored first.
-  const unstored = listMarkedResults(stream, message).filter((it) => !stream.stored.openCommits.includes(it.commit));
-  if (unstored.some((it) => listRewritableCommits(stream.journal).includes(it.commit))) return false;
-  // Likewise, the stored ledger must show that a pull request has a state to report, before that state is sent.
-  const unreported = new Set(listUnreportedPullRequests(stream).filter((it) => !stream.stored.unreported.includes(it)));
-  if (listAffectedPullRequests(message).some((it) => unreported.has(it.number)) && message.isUnchanged !== true) return false;
+  if (marksUnstoredCommit(stream, message) || reportsUnstoredPullRequest(stream, message)) return false;
   const position = getMessagePosition(message);
   return stream.stored.possible.some((it) => isSamePosition(it, position) && (it.event === "any" || it.event === position.event));
+}
+
+/** After a crash, a mark is written again only if the stored journal lists its commit as open. So that must be stored first. */
+function marksUnstoredCommit(stream: StreamState, message: Message): boolean {
+  const unstored = listMarkedResults(stream, message).filter((it) => !stream.stored.openCommits.includes(it.commit));
+  return unstored.some((it) => listRewritableCommits(stream.journal).includes(it.commit));
+}
+
+/** Likewise, the stored ledger must show that a pull request has a state to report, before that state is sent. */
+function reportsUnstoredPullRequest(stream: StreamState, message: Message): boolean {
+  const unstored = new Set(listUnreportedPullRequests(stream).filter((it) => !stream.stored.unreported.includes(it)));
+  return listAffectedPullRequests(message).some((it) => unstored.has(it.number)) && message.isUnchanged !== true;
 }
 
 /**

@@ -19,8 +19,8 @@ export function canStreamFail(stream: StreamState): boolean {
   if (isCleanupStream(identity) || rule?.isPrevious === true || isSendingDisabled(stream)) return false;
   if (orphanedFor === "") return true;
   const { marksCommits, keepsRow } = getDestinationTraits(destinationType);
-  // An orphan's failure to close marks or rows counts only if its stage has no clusters left ("vacant"), so its rule still
-  // exists.
+  // The stream is an orphan: it has lost its GitRepo, its rule or its clusters. Its failure to close marks or rows counts only in
+  // the last case ("vacant"), in which the rule still applies to the GitRepo.
   return rule !== null && (orphanedFor === "vacant" || !(marksCommits || keepsRow));
 }
 

@@ -35,7 +35,10 @@ const entryNames = mapFieldNames({
   isFilteredOut: "isLeftOut",
 });
 
-/** An entry is stored without its nesting. The name of its carrier is `copiedAs` for a cherry-pick, and otherwise `carrier`. */
+/**
+ * An entry is stored without its nesting. Its carrier, the promotion or backport that brought it, is stored by name: as
+ * `copiedAs` for a cherry-pick, and otherwise as `carrier`.
+ */
 type FlatField =
   | Exclude<keyof Renamed<Entry, typeof entryNames.table>, "pendingMatch" | "details" | "pullRequest">
   | keyof PendingMatch
@@ -126,14 +129,19 @@ function packTags({ tags }: Ledger): object {
   return { tags: undefined, packedTags: packed.length <= packedTagsMax ? packed : undefined };
 }
 
-/** The packed difference from `ran`; undefined if there is none, and null if the bundles cannot be restored from it. */
+/**
+ * The stored form of the ledger's bundles. `restoreLedger` reads a text as the packed difference from `ran`, undefined as "the
+ * same as `ran`", and null as "not known".
+ */
 function storeBundles({ bundles, entries }: Ledger, ran: readonly BundleFacts[] | undefined): string | null | undefined {
-  // The ledger's bundles are not known. If the ledger has entries, null keeps a restart from using `ran` in their place.
-  if (bundles === undefined) return ran === undefined || entries.length === 0 ? undefined : null;
+  const [sameAsRan, notKnown] = [undefined, null];
+  // A ledger that has no bundles and no entries may begin with those of `ran`.
+  if (bundles === undefined) return ran === undefined || entries.length === 0 ? sameAsRan : notKnown;
+  // A difference is useless if `ran` itself is too large to be stored.
   const isBaseStored = ran === undefined || ran.length <= plainBundlesMax || packBundles(ran) !== undefined;
   const difference = diffBundles(ran, bundles);
-  if (difference.length === 0) return undefined;
-  return isBaseStored ? (packBundles(difference) ?? null) : null;
+  if (difference.length === 0) return sameAsRan;
+  return isBaseStored ? (packBundles(difference) ?? notKnown) : notKnown;
 }
 
 /**

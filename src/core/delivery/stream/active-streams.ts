@@ -12,15 +12,18 @@ interface Entry {
 }
 
 /**
- * The streams of one side lane. Whether a stream may advance depends on the streams before it (sending/side-lanes.ts), so all are
- * visited together.
+ * The streams of one side lane, a separate endpoint for "No changes" messages. Only its first few streams may prepare a message
+ * (`SideLanes.admit`), so all are visited together, whenever one of them or the endpoint has changed.
  */
 interface Lane {
   readonly address: EndpointAddress;
   readonly entries: Set<Entry>;
-  /** The endpoint's state at the last visit; "" if one of the streams has become due or has left the lane since. */
+  /** The endpoint's state at the last visit; `needsVisit` if one of the streams has become due or has left the lane since. */
   endpointState: string;
 }
+
+/** Differs from every real state of an endpoint, so that `#takeDueLanes` returns the lane's streams. */
+const needsVisit = "";
 
 /**
  * The streams that may have a message to send. A stream is **awake**, or sleeps until a given time, or is on its endpoint's
@@ -97,7 +100,7 @@ export class ActiveStreams {
       if (timers.size === 0) this.#waitlists.delete(endpoint);
       else if (this.#endpoints.getAvailableMs(address) <= now) for (const entry of timers.listDue(now)) due.push(entry);
     }
-    for (const { lane } of due) if (lane !== null) lane.endpointState = "";
+    for (const { lane } of due) if (lane !== null) lane.endpointState = needsVisit;
     const entries = due.filter((it) => it.lane === null).concat(this.#takeDueLanes());
     return entries.sort((a, b) => a.order - b.order).map((it) => it.stream);
   }
@@ -121,11 +124,11 @@ export class ActiveStreams {
 
   #changeLane(entry: Entry, address: EndpointAddress | null): void {
     if (entry.lane?.address.endpoint === address?.endpoint) return;
-    if (entry.lane !== null) entry.lane.endpointState = "";
+    if (entry.lane !== null) entry.lane.endpointState = needsVisit;
     entry.lane?.entries.delete(entry);
     entry.lane = null;
     if (address === null) return;
-    entry.lane = this.#lanes.get(address.endpoint) ?? { address, entries: new Set(), endpointState: "" };
+    entry.lane = this.#lanes.get(address.endpoint) ?? { address, entries: new Set(), endpointState: needsVisit };
     entry.lane.entries.add(entry);
     this.#lanes.set(address.endpoint, entry.lane);
   }

@@ -11,7 +11,7 @@ export interface StreamAttachment {
   readonly repo: string;
   /** The GitRepo's last name as an app. The labels and GitRepos that decide the name may be gone before the last message. */
   readonly app?: AppName | undefined;
-  /** The GitRepos of the group, if the stream is about a group. Set once one of them has been evaluated. */
+  /** If the stream reports on a group of GitRepos as one: their uids. Set once one of them has been evaluated. */
   readonly memberUids: readonly string[];
   /**
    * The group's newest commit, and the GitRepos that had it (at most `limits.storedMembersMax`). If all of these are gone, the
@@ -50,7 +50,7 @@ export function attachRule(stream: StreamAttachment, rule: Rule, markName?: stri
   if (markName !== undefined) change(stream, { markName, account: rule.account });
 }
 
-/** Sets the rule for an orphan's remaining messages. The type, name and account of its marks do not change. */
+/** Sets the rule for the last messages of a stream that has lost its GitRepo or rule. Its marks keep their name and account. */
 export function setOrphanRule(stream: StreamAttachment, rule: Rule | null): void {
   change(stream, { rule });
 }

@@ -4,19 +4,17 @@ import type { Message } from "../../message/message.ts";
 import { isDeployedEvent } from "./event-meaning.ts";
 import { getMessagePosition } from "./receiver-position.ts";
 
-/**
- * Repairs the queue behind a dropped message. The next message takes over its `previousCommit`. If the dropped message was a
- * success, the next success names its pull requests. Those pull requests were deployed, so a failure names them only if the
- * dropped message's commit fails.
- */
+// Under `order: every`, a message is dropped if the queue is full or it has been retried for too long. The messages behind it
+// then report what it would have. For example, "a to b is ready, with #12" is dropped, so "b to c is ready, with #13" becomes
+// "a to c is ready, with #12 and #13".
+
+/** Returns the messages behind the dropped message, with its `previousCommit`, its resolve and its pull requests. */
 export function closeQueueGap(dropped: Message, behind: readonly Message[]): readonly Message[] {
   const [next, ...others] = dropped.endsFailure === true ? transferResolve(behind) : behind;
   if (next === undefined) return [];
   const continued = { ...next, previousCommit: dropped.previousCommit, relation: combineRelations(dropped, next) };
-  return transferPullRequestStates(
-    dropped,
-    dropped.event === "GitRepoReady" ? transferPullRequests(dropped, [continued, ...others]) : [continued, ...others],
-  );
+  const queue = [continued, ...others];
+  return transferPullRequestStates(dropped, dropped.event === "GitRepoReady" ? transferPullRequests(dropped, queue) : queue);
 }
 
 /** The next success resolves the failure that the dropped message would have resolved. */
@@ -33,6 +31,10 @@ function combineRelations(dropped: Message, next: Message): Message["relation"] 
   return dropped.relation === "ahead" && next.relation === "ahead" ? "ahead" : "unknownEver";
 }
 
+/**
+ * Adds the pull requests of a dropped success to the messages up to the next success. They were deployed, so a failure names them
+ * only if the dropped message's own commit fails.
+ */
 function transferPullRequests({ commit, pullRequests }: Message, behind: readonly Message[]): readonly Message[] {
   const successIndex = behind.findIndex(({ event }) => isDeployedEvent(event));
   return behind.map((it, index) => {

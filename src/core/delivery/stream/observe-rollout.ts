@@ -3,6 +3,9 @@ import { isAlreadySettled } from "./event-meaning.ts";
 import { type Journal, type SeenCommit, isCommitOpen, isDeliveredOrSkipped } from "./journal.ts";
 import { toAttemptId } from "./receiver-position.ts";
 
+// Updates a stream's journal whenever its GitRepo is evaluated, whether or not a message follows. For example, if a runs and b is
+// pushed, the journal gets b with the outcome "open". When b is ready, its outcome becomes "ran", and `runs` moves from a to b.
+
 const outcomeByPhase = { deploying: "open", ready: "ran", failed: "failed" } as const;
 
 interface ObserveOptions {
@@ -19,22 +22,21 @@ export function observeRollout(
   { seenCommitsMax, ledgerCommit = "", now }: ObserveOptions,
 ): Journal {
   const { phase, key, previous } = rollout;
-  const { commits, ...previousFields } =
-    previous?.hasSettled === true ? markCommitRunning(journal, previous.commit, now) : journal;
-  const { commit } = key;
-  const before = commits.find((it) => it.commit === commit);
-  const isStillCurrent = before !== undefined && before === commits.at(-1);
-  const current = isStillCurrent ? before : createSeenCommit(rollout, commits);
-  const seenCommit = updateSeenCommit(applyBundleProblems(current, rollout), rollout, commits);
+  const { commits, ...otherFields } = previous?.hasSettled === true ? markCommitRunning(journal, previous.commit, now) : journal;
+  const recorded = commits.find((it) => it.commit === key.commit);
+  const isStillCurrent = recorded !== undefined && recorded === commits.at(-1);
+  const base = isStillCurrent ? recorded : createSeenCommit(rollout, commits);
+  const updated = updateSeenCommit(applyBundleProblems(base, rollout), rollout, commits);
   const isNewReadyAttempt = phase === "ready" && toAttemptId(key) !== journal.attempt;
-  if (seenCommit === before && !isNewReadyAttempt && commits === journal.commits) return journal;
-  const fields = isNewReadyAttempt ? { runs: commit, attempt: toAttemptId(key), readyMs: now } : previousFields;
-  const openSinceMs = seenCommit.outcome === "open" ? (journal.openSinceMs ?? rollout.startedMs) : undefined;
-  const others = commits.filter((it) => it !== before);
+  if (updated === recorded && !isNewReadyAttempt && commits === journal.commits) return journal;
+  // This can drop `reflog` and `lastRun`. The caller sets them again (`updateJournalReflog`, `updateLastRun`).
+  const fields = isNewReadyAttempt ? { runs: key.commit, attempt: toAttemptId(key), readyMs: now } : otherFields;
+  const openSinceMs = updated.outcome === "open" ? (journal.openSinceMs ?? rollout.startedMs) : undefined;
+  const others = commits.filter((it) => it !== recorded);
   return {
     ...fields,
     openSinceMs,
-    commits: trimCommits([...others, seenCommit], { kept: [fields.runs, ledgerCommit], commitsMax: seenCommitsMax }),
+    commits: trimCommits([...others, updated], { kept: [fields.runs, ledgerCommit], commitsMax: seenCommitsMax }),
   };
 }
 
@@ -68,14 +70,18 @@ function updateSeenCommit(seenCommit: SeenCommit, rollout: Rollout, commits: rea
   const outcome = mergeOutcome(seenCommit.outcome, outcomeByPhase[rollout.phase]);
   const change = seenCommit.change === "some" ? "some" : (detectChange(rollout, commits) ?? seenCommit.change);
   if (outcome === seenCommit.outcome) return change === seenCommit.change ? seenCommit : { ...seenCommit, change };
-  if (outcome !== "ran") return { ...seenCommit, outcome, change };
+  return outcome === "ran" ? recordSuccess({ ...seenCommit, change }, commits) : { ...seenCommit, outcome, change };
+}
+
+/** Gives the commit the outcome "ran", and clears the flags of its previous outcome. `commits` is the journal before that. */
+function recordSuccess(seenCommit: SeenCommit, commits: readonly SeenCommit[]): SeenCommit {
   const { isRecovery: _isRecovery, isSkipped: _isSkipped, hadProblem: _hadProblem, ...kept } = seenCommit;
-  if (!isFailing(commits)) return { ...kept, outcome, change };
+  if (!isFailing(commits)) return { ...kept, outcome: "ran" };
   // A commit that fixes a broken fleet.yaml may change no cluster, but its author waits for the outcome. So the commit counts
   // as a change, unless it had an outcome before, or a commit since the failure has changed something.
   const sinceFailure = commits.slice(commits.findLastIndex((it) => it.outcome !== "open") + 1);
   const isTheFix = seenCommit.outcome === "open" && sinceFailure.every((it) => it.change !== "some");
-  return { ...kept, outcome, change: isTheFix ? "some" : change, isRecovery: true };
+  return { ...kept, outcome: "ran", change: isTheFix ? "some" : kept.change, isRecovery: true };
 }
 
 /**
@@ -83,7 +89,8 @@ function updateSeenCommit(seenCommit: SeenCommit, rollout: Rollout, commits: rea
  * because it is also false while Fleet has not yet passed the commit to the clusters.
  */
 function detectChange(rollout: Rollout, commits: readonly SeenCommit[]): SeenCommit["change"] {
-  // An inherited change belongs to an earlier commit, unless the stream has not seen that commit.
+  // `changed` is true only because an earlier commit changed something. If the journal has recorded a change, this commit has
+  // none of its own, which is certain once Fleet has updated the Bundles. Otherwise the change counts for this commit below.
   if (rollout.isChangeInherited === true && commits.some((it) => it.change === "some")) {
     const waitsForBundles = rollout.waitingFor.some(({ code }) => code === "BundleCommit" || code === "BundleNotObserved");
     return rollout.applied && !waitsForBundles ? "none" : undefined;
@@ -116,7 +123,8 @@ function mergeOutcome(before: SeenCommit["outcome"], seen: "open" | "ran" | "fai
 
 /**
  * Trims the list to `commitsMax`, oldest first. It drops unreported, unchanged commits that have the same outcome as the next
- * commit, then closed commits, then open ones. The current commit stays, and so do the running commit and the ledger's (`kept`).
+ * commit, then commits that need no further mark, then those that do (`isCommitOpen`). The current commit stays, and so do the
+ * running commit and the ledger's (`kept`).
  */
 function trimCommits(
   commits: readonly SeenCommit[],

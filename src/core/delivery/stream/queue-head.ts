@@ -14,7 +14,7 @@ const retryAfterDowntimeMs = 3_600_000;
  * The phase of a queue's first message.
  *
  * - queued: waits for its turn.
- * - storing: waits until its intent ("the receiver may see this position") is saved. Skipped if an earlier intent covers it.
+ * - storing: waits until its intent ("the receiver may see this commit") is saved. Skipped if an earlier intent covers it.
  * - stored: waits until its pause is over and its endpoint can take a request.
  * - sending: is in flight. `delivered` ends it; `retry` and `unknown` return it to stored. After `unknown`, the host is read
  *   before the next write, and a webhook gets the identical message.
@@ -101,18 +101,17 @@ export function markHeadParked(
   change(stream, { lastError: reason });
 }
 
+type UndeliveredOutcome = Extract<SendOutcome, { kind: "retry" | "unknown" }>;
+
 /** Returns a message that was not delivered to the phase "stored". A message that only had to wait has not failed. */
 export function scheduleSendRetry(
   stream: SendState & { readonly key: string },
-  outcome: Exclude<SendOutcome, { kind: "delivered" | "park" }>,
+  outcome: UndeliveredOutcome,
   { now, pauseMaxMs }: { readonly now: number; readonly pauseMaxMs: number },
 ): void {
   const { head, key } = stream;
   const isRetry = outcome.kind === "retry";
-  const wantedMs = isRetry ? outcome.notBeforeMs : (outcome.settledMs ?? head.sentMs + limits.unknownOutcomeMs);
-  // If the whole endpoint pauses that long, the message's pause is capped. The endpoint enforces the rest, and the message is
-  // not delayed once the destination has another URL.
-  const requestedMs = isRetry && outcome.endpointUntilMs >= wantedMs ? Math.min(wantedMs, now + pauseMaxMs) : wantedMs;
+  const requestedMs = getRequestedRetryMs(head, outcome, now + pauseMaxMs);
   const maxMs = Math.min(retryMaxMs, pauseMaxMs);
   const failures = head.failures + (isWaitOutcome(outcome) ? 0 : 1);
   const pauseMs = isWaitOutcome(outcome) ? 0 : computeBackoffMs(failures, key, { minMs: limits.retryMinMs, maxMs });
@@ -126,6 +125,15 @@ export function scheduleSendRetry(
     notBeforeMs: isDeferred ? now : Math.max(requestedMs, now + pauseMs),
   });
   change(stream, { lastError: outcome.reason });
+}
+
+/** The earliest time for the next try according to the outcome, apart from the stream's backoff. */
+function getRequestedRetryMs(head: QueueHead, outcome: UndeliveredOutcome, latestMs: number): number {
+  // The request may still arrive, so the next try waits until it can no longer do so.
+  if (outcome.kind === "unknown") return outcome.settledMs ?? head.sentMs + limits.unknownOutcomeMs;
+  // If the whole endpoint pauses that long, the message's pause is capped. The endpoint enforces the rest, and the message is
+  // not delayed once the destination has another URL.
+  return outcome.endpointUntilMs >= outcome.notBeforeMs ? Math.min(outcome.notBeforeMs, latestMs) : outcome.notBeforeMs;
 }
 
 /** Records that the first message was delivered. The next message starts with no pause and no failures. */

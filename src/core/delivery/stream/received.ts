@@ -14,6 +14,10 @@ import {
 import type { StreamAttachment } from "./attachment.ts";
 import { type Change, changeStream } from "./change.ts";
 
+// What a stream's receiver has, as **positions**: commits, each with the event reported for it. For example, once "a is ready" is
+// delivered and "b has failed" is in flight, a is `acknowledged` and b is `possible`. Positions have an **epoch**, within which
+// each commit descends from the one before. A rollback or a rewritten history starts a new epoch.
+
 /** The most possible positions that are kept, one for each epoch. More than a few mean that the receiver never responds. */
 export const possiblePositionsMax = 20;
 
@@ -57,11 +61,10 @@ export function applyReceivedMessage(
 ): ReceivedState {
   const position = getMessagePosition(message);
   const isDeployed = isDeployedEvent(position.event);
-  // Keep the coarse intent of a deploying commit: it is still stored, and covers the coming outcome.
+  // For "b is deploying", `recordIntent` may have stored "b, with any event". That stays, so b's outcome needs no further write.
   const isDeploying = message.event === "GitRepoDeploying";
-  // The last two cases are recoveries that the rule does not report.
-  const hasRecovered =
-    isDeployed || message.endsFailure === true || message.endedIn !== undefined || Boolean(message.runningUnreported);
+  const hasUnreportedRecovery = message.endedIn !== undefined || Boolean(message.runningUnreported);
+  const hasRecovered = isDeployed || message.endsFailure === true || hasUnreportedRecovery;
   return {
     destinationType,
     acknowledged: getFinalPosition(message),
@@ -159,6 +162,10 @@ export function setFailingBundles(stream: ReceivedState, failing: readonly strin
 export function assumeReported(stream: ReceivedState, { commit, version }: { commit: string; version: number }): void {
   const acknowledged = { epoch: 0, commit, event: "GitRepoReady", attempt: "", rolledBackFrom: "" } as const;
   change(stream, { acknowledged, possible: [], runningUnreported: "", reportedVersion: version });
+}
+
+export function setReportedVersion(stream: ReceivedState, reportedVersion: number): void {
+  change(stream, { reportedVersion });
 }
 
 export function setRunningUnreported(stream: ReceivedState, commit: string): void {

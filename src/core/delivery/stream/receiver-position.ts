@@ -4,8 +4,8 @@ import type { EventType } from "../../notification/rule.ts";
 import type { RolloutKey } from "../../verdict/rollout.ts";
 
 /**
- * A position with the event reported for it. `event` is "any" if a coarse intent covers every outcome of the commit
- * (storage/intent.ts), or if the intents of two different messages were merged.
+ * A commit that a receiver has seen or may have seen, with the event reported for it. `event` is "any" if the receiver may get
+ * any outcome of the commit without a further write, or may have either of two different messages (`recordIntent`).
  */
 export interface ReceiverPosition extends Position {
   readonly event: EventType | "any";

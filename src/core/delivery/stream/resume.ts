@@ -5,7 +5,7 @@ import { clearOrphanState } from "./orphan-state.ts";
 import { type DeliveryState, markUnsaved } from "./state.ts";
 import type { StreamState } from "./stream.ts";
 
-/** Makes an orphan a normal stream again. */
+/** Makes an orphan, a stream that had lost its GitRepo, rule or clusters, a normal stream again. */
 export function resumeStream(state: DeliveryState, stream: StreamState, now: number): void {
   if (stream.orphanedFor === "") return;
   clearOrphanState(stream);

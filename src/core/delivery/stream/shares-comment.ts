@@ -5,7 +5,7 @@ import { isRemovalRow } from "./rows.ts";
 import type { StreamState } from "./stream.ts";
 
 /**
- * These orphans get no row: another shard reports the GitRepo ("moved"), the rule is gone ("unreported"), or the target has no
+ * A stream has no row if another shard reports the GitRepo ("moved"), the rule is gone ("unreported"), or the target has no
  * clusters left ("vacant"). A stream whose rule is only suspended keeps its row.
  */
 const reasonsWithoutRow: ReadonlySet<StreamState["orphanedFor"]> = new Set<StreamState["orphanedFor"]>([

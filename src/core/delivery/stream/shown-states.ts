@@ -1,7 +1,8 @@
 import type { CommitResult, Message } from "../../message/message.ts";
 import { type Journal, type SeenCommit, isCommitOpen } from "./journal.ts";
 
-// What the receiver shows for each commit of a journal.
+// Updates `SeenCommit.shows`, what the receiver shows for each commit of a journal. One message can write several marks: "c is
+// ready" also marks the replaced commit b as deployed. A commit is **open** while its mark may still need a final state.
 
 /** The results that replace an outcome with another one. */
 const overridingResults: ReadonlySet<CommitResult["result"]> = new Set<CommitResult["result"]>([
@@ -11,11 +12,7 @@ const overridingResults: ReadonlySet<CommitResult["result"]> = new Set<CommitRes
   "rolledBack",
 ]);
 
-/**
- * Sets `shows` to "unknown" for a message's commit, and for each commit whose outcome the message changes. Call it before
- * sending, because only some of the message's marks may arrive. If the message's commit shows "ended", that is reset only if the
- * message may leave the commit pending.
- */
+/** Opens each commit whose mark the message may change. Call it before sending, because only some of the marks may arrive. */
 export function markShownStatesUnknown(
   journal: Journal,
   commit: string,
@@ -25,10 +22,16 @@ export function markShownStatesUnknown(
   const rolledBack = new Set(commitResults.filter(({ result }) => result === "rolledBack").map((it) => it.commit));
   const commits = journal.commits.map((it): SeenCommit => {
     const isFailureRolledBack = it.outcome === "failed" && rolledBack.has(it.commit);
+    // An open commit needs no change, unless its outcome must be reset (the last case).
     if (isCommitOpen(it) && !isFailureRolledBack) return it;
-    if (it.commit === commit) return mayLeavePending || it.shows !== "ended" ? { ...it, shows: "unknown" } : it;
+    if (it.commit === commit) {
+      // The commit already shows its own outcome, and will show an outcome whether or not the message arrives.
+      const staysEnded = it.shows === "ended" && !mayLeavePending;
+      return staysEnded ? it : { ...it, shows: "unknown" };
+    }
     if (!overridden.has(it.commit)) return it;
-    // The commit's own failure is being replaced, so a failed mark on the commit must no longer be taken for that failure.
+    // The message overwrites this other commit's mark. If that showed the commit's own failure, the outcome is reset, so that a
+    // failed mark on the commit is no longer taken for that failure.
     return { ...it, shows: "unknown", outcome: it.outcome === "failed" ? "open" : it.outcome };
   });
   return commits.some((it, index) => it !== journal.commits[index]) ? { ...journal, commits } : journal;

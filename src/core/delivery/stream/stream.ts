@@ -67,8 +67,8 @@ export function canFlushLazily({ destinationType, rolloutMemory, lastError, stuc
 }
 
 /**
- * True if the queued messages must not be sent. A stream whose target has no clusters ("vacant") still sends its whole queue
- * under `order: every`.
+ * True if the queued messages must not be sent, because the stream is an orphan: its rule or GitRepo is suspended, or its target
+ * is gone (see `OrphanReason`). A target that only has no clusters ("vacant") still gets its whole queue under `order: every`.
  */
 export function isStreamMuted({ orphanedFor, rule, queue }: Pick<StreamState, "orphanedFor" | "rule" | "queue">): boolean {
   if (orphanedFor === "muted" || orphanedFor === "suspended") return true;
@@ -80,16 +80,17 @@ export function isStreamMuted({ orphanedFor, rule, queue }: Pick<StreamState, "o
   return isTargetGone && !endsOpenState;
 }
 
-/**
- * True if the stream must not send because it is moved, muted or suspended. A muted or suspended stream still closes its pending
- * marks (reports/commits/orphan.ts).
- */
+/** True if the stream must send nothing at all, not even a message that closes its marks or rows. */
 export function isSendingDisabled(stream: StreamState): boolean {
   const { marksCommits, keepsRow } = getDestinationTraits(stream.destinationType);
+  // Another shard sends the stream's messages.
+  if (stream.orphanedFor === "moved") return true;
+  // Even a muted or suspended stream closes its pending marks (reports/commits/orphan.ts).
+  if (marksCommits) return false;
+  if (stream.rule?.suspended === true) return true;
   // A stream whose target has no clusters left ("vacant") still sends the message that closes its comment rows.
   const isClosingRows = keepsRow && stream.orphanedFor === "vacant" && stream.queue[0]?.event === "GitRepoRemoved";
-  const isMutedNow = (isStreamMuted(stream) && !isClosingRows) || stream.rule?.suspended === true;
-  return stream.orphanedFor === "moved" || (isMutedNow && !marksCommits);
+  return isStreamMuted(stream) && !isClosingRows;
 }
 
 export type ReportingRule = Pick<StreamIdentity, "notification" | "destination" | "target">;
