@@ -1,6 +1,8 @@
 import type { BundleRecord } from "../fleet/bundle-record.ts";
 import { limits } from "../limits.ts";
 import { WakeTimer } from "./wake-timer.ts";
+import type { Failure } from "./failures/failure.ts";
+import type { PreexistingFailure } from "./failures/failure-states.ts";
 import { findFailure } from "./failures/find-failure.ts";
 import type { EvaluatedDeployment } from "./clusters/evaluate-deployment.ts";
 import { applyClusterVersions } from "./helm-op-version.ts";
@@ -70,6 +72,7 @@ export function evaluateTargets(
   return new Map(
     evaluateScopes(partition, now, cache).map(({ evaluation, ...context }, index) => {
       const { scope, timer, tally } = context;
+      // One evaluation of a bundle covers all targets, in the order of `partition.targets`, so the targets share it.
       const evaluateAlone = (bundle: BundleRecord) => {
         if (!resultsByBundle.has(bundle)) resultsByBundle.set(bundle, evaluateScopes(narrowToBundle(bundle), now));
         const { rollout, wakeAtMs = Infinity } = resultsByBundle.get(bundle)?.[index]?.evaluation ?? {};
@@ -110,14 +113,9 @@ function evaluateScope(
 ): RolloutEvaluation {
   const { view, memory, timing, target } = scope;
   const found = findFailure(scope, { tally, findings }, timer);
-  // A pre-existing failure waits for the commit's own changes, with two exceptions. A change that did not fix the failure has
-  // already had its grace, and a failure that began after the commit has no change to wait for.
-  const awaitsOwnChanges = found?.standingSinceMs !== undefined && found.hasOpenChange !== true && found.beganLater !== true;
-  // The failure of a Job is never deferred.
-  const { failure, isConfirming } =
-    awaitsOwnChanges && found.kind !== "job"
-      ? deferPreexistingFailure({ scope, tally, findings }, found, timer)
-      : { failure: found, isConfirming: false };
+  const { failure, isConfirming } = shouldAwaitOwnChanges(found)
+    ? deferPreexistingFailure({ scope, tally, findings }, found, timer)
+    : { failure: found, isConfirming: false };
   const change = adjustForUnappliedCommit(tally.change, found, scope);
   const phase = computePhase({
     hasFailed: failure !== null,
@@ -157,6 +155,13 @@ function evaluateScope(
     wakeAtMs: timer.nextMs,
     wantsBranchHeadAfterMs,
   };
+}
+
+/** True if the failure is older than the commit, and is reported only once the commit's own changes have run. */
+function shouldAwaitOwnChanges(failure: Failure | null): failure is Failure & PreexistingFailure {
+  if (failure?.standingSinceMs === undefined || failure.kind === "job") return false;
+  // A change that did not fix the failure has already had its grace. A failure that began later has no change to wait for.
+  return failure.hasOpenChange !== true && failure.beganLater !== true;
 }
 
 function newSettlingReason({ settlingSinceMs, confirmedMs }: ScopeFindings): Reason {

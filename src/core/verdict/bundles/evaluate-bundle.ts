@@ -16,6 +16,10 @@ import type { ClusterTally } from "../clusters/summarize-clusters.ts";
 import { receivesChange } from "../clusters/change-origin.ts";
 import type { Stage } from "../stage.ts";
 
+// This file runs after the verdict on a whole target, and gives each bundle a phase of its own. For example, a commit changes
+// `web` and `api`, and `api` fails: the target has failed, but `web` can be ready. A Bundle is **current** if Fleet's Job has
+// written it for the rollout's commit.
+
 /** The verdict on a whole target, from which the verdicts on its bundles follow. */
 export interface TargetVerdict {
   readonly scope: Scope;
@@ -49,14 +53,13 @@ export function buildTargetBundle(
   const { scope, timer, tally, rollout } = context;
   const { phase } = rollout;
   const isTargetReady = phase === "ready";
-  const hasSeveralBundles = present.length > 1;
   const isCurrent = isWritten && isBundleLabelled(record, scope);
   const isKnown = isTargetReady || (isCurrent && hasAllDeployments(record, tally) && isPropagated(record, own, scope));
-  // A bundle has the phase of its target, unless another bundle, or the Job's failure, can be the reason for that phase.
-  const hasOwnPhase = !isTargetReady && isCurrent && (hasSeveralBundles || isPartial);
+  // With no other bundle, and no Job that failed halfway, the target's rollout is already the verdict on this bundle alone.
+  const isWholeTarget = present.length <= 1 && !isPartial;
+  const hasOwnPhase = !isTargetReady && isCurrent && !isWholeTarget;
   const verdict = hasOwnPhase ? evaluateBundle(record, { own, isKnown, isSettled }, context) : { phase };
-  // For a GitRepo's only bundle, the target's rollout is already the verdict on that bundle alone.
-  const alone = hasOwnPhase || hasSeveralBundles ? verdict.alone : rollout;
+  const alone = isCurrent && isWholeTarget ? rollout : verdict.alone;
   const { facts, values } = computeBundleFacts(stripChildVersions(record), own, {
     isKnown,
     getStage,
@@ -71,7 +74,7 @@ export function buildTargetBundle(
     values,
     phase: verdict.phase,
     alone: verdict.alone,
-    failed: isTargetReady ? undefined : findBundleFailure({ own, alone: isCurrent ? alone : undefined }, context),
+    failed: isTargetReady ? undefined : findBundleFailure({ own, alone }, context),
     isStillHealthy: !isCurrent && phase === "failed" && isStablyHealthy(own, context),
     isHealthyAfterJobFailure: !isCurrent && isHealthyAfterJobFailure(record, own, context),
     changedBy: findOpenChangeCommit(own),
@@ -104,10 +107,10 @@ function evaluateBundle(
   const health = memory.bundles.get(record.uid)?.health;
   const okMs = Math.max(getAllOkSinceMs(own), health?.okMs ?? Infinity);
   const isRunning = isKnown && okMs !== Infinity;
-  // Each commit gives every BundleDeployment a new label. A bundle that waits only for labels needs no costly verdict of its own.
-  const isOnlyLabelling = !isSettled && own.length > 0 && own.every((it) => it.verdict.status === "ready");
-  const isBundleOk = health?.code === null;
-  const alone = isRunning || (isOnlyLabelling && isBundleOk) ? undefined : evaluateAlone(record);
+  // Each commit relabels every BundleDeployment. A healthy bundle that waits only for that needs no costly verdict of its own.
+  const awaitsOnlyLabels =
+    !isSettled && health?.code === null && own.length > 0 && own.every((it) => it.verdict.status === "ready");
+  const alone = isRunning || awaitsOnlyLabels ? undefined : evaluateAlone(record);
   if (alone !== undefined) return { phase: alone.phase, alone };
   const hasSettled = () => timer.hasPassed(okMs + timing.settleMs);
   return { phase: computePhase({ hasFailed: false, isDeployed: isRunning && isSettled, hasSettled }) };
@@ -146,7 +149,7 @@ function isPropagated({ uid }: BundleRecord, own: readonly EvaluatedDeployment[]
   return memory.bundles.get(uid)?.health.code === null && own.every((it) => hasCommitLabel(it) && !hasOutdatedIds(it.assignment));
 }
 
-/** Every scope of a `TargetPartition` needs the same counts. */
+/** The number of each bundle's BundleDeployments in all targets together. It is cached because every target needs it. */
 const countsCache = new WeakMap<ClusterTally["allScopes"], ReadonlyMap<string, number>>();
 
 function countByBundle({ allScopes }: ClusterTally): ReadonlyMap<string, number> {

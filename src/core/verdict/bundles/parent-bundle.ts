@@ -7,7 +7,11 @@ import type { RolloutChanges } from "./bundle-changes.ts";
 import { parseDigest } from "./bundle-revision.ts";
 
 // The Bundle of a folder also has the files of the Bundles in its subfolders, its children. So the parent changes whenever a
-// child does, and shows the children's versions.
+// child does, and shows the children's versions. For example, a new image tag in `apps/web` changes the Bundle of `apps` too, but
+// a message should name only `web`.
+
+/** The value of `ownFiles`, which is otherwise a hash, for a Bundle that has no file to deploy. */
+const noFiles = "";
 
 /** Returns a function that removes the children's versions from a bundle. */
 export function createChildVersionFilter(all: readonly BundleRecord[]): (bundle: BundleRecord) => BundleRecord {
@@ -32,7 +36,7 @@ export function hasChildBundles(bundle: BundleRecord | undefined, all: Pick<Read
  */
 export function getParentOwnFiles(bundle: BundleRecord, all: ReadonlySet<string>): string | undefined {
   const { name, ownFiles } = bundle;
-  const isParent = ownFiles === "" ? [...all].some((it) => it.startsWith(`${name}-`)) : hasChildBundles(bundle, all);
+  const isParent = ownFiles === noFiles ? [...all].some((it) => it.startsWith(`${name}-`)) : hasChildBundles(bundle, all);
   return isParent ? ownFiles : undefined;
 }
 
@@ -51,7 +55,7 @@ export function hasOnlyChildChanges(
   { record, facts }: Pick<TargetBundle, "record" | "facts">,
   { before, isChanged }: ChangeContext,
 ): boolean {
-  const deploysNothing = facts.ownFiles === "" && (before ?? facts).ownFiles === "";
+  const deploysNothing = facts.ownFiles === noFiles && (before ?? facts).ownFiles === noFiles;
   if (deploysNothing) return true;
   const hasChangedChild = record.below?.some((it) => it !== record.name && isChanged(it)) === true;
   if (!hasChangedChild) return false;
@@ -70,7 +74,9 @@ export function hasOnlyChildChangesIn(
   isChanged: ChangeContext["isChanged"],
 ): boolean {
   const isListed = (list: "added" | "changed") => changes?.[list].some((it) => it.name === bundle.facts.name) === true;
-  return !isListed("changed") && hasOnlyChildChanges(bundle, { before: isListed("added") ? undefined : bundle.facts, isChanged });
+  if (isListed("changed")) return false;
+  // A bundle in neither list counts as unchanged, so its present facts stand for the previous ones.
+  return hasOnlyChildChanges(bundle, { before: isListed("added") ? undefined : bundle.facts, isChanged });
 }
 
 /** Returns a predicate for the bundles that were changed by the same commit as this one. */

@@ -5,7 +5,9 @@ import { type BundlePart, type Stage, type StagedCluster, getClusterStageName } 
 import { isSameValue } from "../../fleet/same-record.ts";
 
 // The clusters of one bundle can read different overlays and values. Its facts then have a **part** for each content in each
-// stage. So a later comparison shows which clusters a change has touched (cluster-selection.ts).
+// stage. So a later comparison shows which clusters a change has touched (cluster-selection.ts). For example, if only c7 in prod
+// has other values, the parts are `{ stage: "dev" }`, `{ stage: "prod", clusters: ["c7"] }` and `{ stage: "prod" }`. A part that
+// lists no clusters is the **default part**: it has all other clusters of its stage.
 
 /** The part that lists the cluster; or else the default part of the cluster's stage; or else the default part without a stage. */
 export function findClusterPart<Item extends BundlePart>(
@@ -26,6 +28,7 @@ export function getClusterFacts({ stages, ...facts }: BundleFacts, cluster: Stag
   // A cluster that gives no stage (""), and facts that list no stages, cannot show that the bundle was absent.
   const isInStage = stage === "" || stages?.includes(stage) !== false;
   if (isInStage && facts.parts === undefined) return facts;
+  // Drop the facts that describe the whole target, and take them from the cluster's part, if it has one.
   const {
     parts,
     digest: _digest,
@@ -46,7 +49,7 @@ export function isSameExceptStages(one: BundleFacts | undefined, other: BundleFa
 }
 
 /** Each stream stores the names, so only this many clusters of a stage are listed in the parts of one bundle. */
-const listedClustersMax = 200;
+const clusterNamesMax = 200;
 
 type DeploymentGroup = readonly EvaluatedDeployment[];
 
@@ -67,7 +70,10 @@ export function splitIntoParts(
   return parts.length > 1 ? parts : [];
 }
 
-/** A template in fleet.yaml can give each of a thousand clusters other options. They are then grouped only by variant. */
+/**
+ * Splits the clusters of one stage by their content and options. That can give too many parts or names, because a template in
+ * fleet.yaml can give each of a thousand clusters other options. They are then split only by variant, or else not at all.
+ */
 function splitByContent(evaluated: DeploymentGroup, whole: BundlePart): readonly EvaluatedPart[] {
   const keys: readonly ((it: EvaluatedDeployment) => string)[] = [
     ({ deployment }) => `${deployment.variant} ${deployment.stagedDeploymentId}`,
@@ -76,9 +82,9 @@ function splitByContent(evaluated: DeploymentGroup, whole: BundlePart): readonly
   for (const getKey of keys) {
     const groups = [...Map.groupBy(evaluated, getKey)];
     if (groups.length > limits.listedClustersMax) continue;
-    // The largest part lists no clusters: it has all that the other parts do not list.
+    // The largest group becomes the default part, so that the fewest names are stored.
     const [largest, ...others] = sortLargestFirst(groups);
-    if (largest === undefined || evaluated.length - largest.length > listedClustersMax) continue;
+    if (largest === undefined || evaluated.length - largest.length > clusterNamesMax) continue;
     const listed = others.map((own) => ({ part: { ...whole, clusters: own.map((it) => it.cluster).sort() }, evaluated: own }));
     return [...listed, { part: whole, evaluated: largest }];
   }

@@ -24,23 +24,29 @@ export function getClusterVersions(facts: BundleFacts, cluster: BundleOnCluster)
   return getVariantVersions(facts, findClusterImages(facts.running ?? [], cluster) ?? { variant: cluster.variant, images: [] });
 }
 
-/** Adds the images that were read to the bundle's facts, and to each of its parts. */
+/** Adds the images that were read to the bundle's facts, and to each of its parts (groups of clusters, see parts.ts). */
 export function addRunningImages({ facts, clusters }: TargetBundle, running: readonly RunningImages[]): BundleFacts {
   if (facts.parts === undefined) return { ...facts, running };
   const byPart = Map.groupBy(clusters(), (it) => findClusterPart(facts.parts, it));
   const parts = facts.parts.map((part) => {
-    const own = byPart.get(part) ?? [];
-    const [cluster = ""] = own.map((it) => it.name).sort();
-    const byContent = new Map(own.map((it) => [`${it.variant} ${it.stagedDeploymentId}`, it]));
-    const results = new Set([...byContent.values()].map((it) => findClusterImages(running, it)));
-    const read = [...results].filter((it) => it !== undefined);
-    if (read.length === 0) return part;
-    // A part that shares its content with another part may have been read on a cluster of that other part.
-    return { ...part, running: results.size === 1 ? read.map((it) => ({ ...it, cluster })) : read };
+    const images = listPartImages(running, byPart.get(part) ?? []);
+    return images.length === 0 ? part : { ...part, running: images };
   });
   return { ...facts, running, parts };
 }
 
+/** The entries of `running` that apply to the clusters of one part. */
+function listPartImages(running: readonly RunningImages[], clusters: readonly BundleOnCluster[]): readonly RunningImages[] {
+  const onePerContent = new Map(clusters.map((it) => [`${it.variant} ${it.stagedDeploymentId}`, it]));
+  const entries = new Set([...onePerContent.values()].map((it) => findClusterImages(running, it)));
+  const found = [...entries].filter((it) => it !== undefined);
+  if (entries.size !== 1) return found;
+  // If dev and prod have the same content, their one entry may name a cluster of dev. Each part names its own first cluster.
+  const [cluster = ""] = clusters.map((it) => it.name).sort();
+  return found.map((it) => ({ ...it, cluster }));
+}
+
+/** The entry with the cluster's variant. Among several, the one with the cluster's deployment id is preferred. */
 function findClusterImages(
   running: readonly RunningImages[],
   { variant, stagedDeploymentId }: BundleOnCluster,

@@ -38,9 +38,10 @@ function summarizeBundles({ scope, timer, findings, rollout: { phase, failure } 
   const present = [...view.bundles.values()].filter((it) => !it.deleting);
   const isPartial = memory.writtenMs !== Infinity && failure?.kind === "job";
   const isWritten = isPartial || (memory.appliedMs !== Infinity && present.every((it) => isBundleLabelled(it, scope)));
+  // Rule A (ready-rule.ts) covers the Job and the confirming poll. A failed Job does not count against the Bundles that it wrote.
   const isConfirmed =
     isWritten && findings.rolloutReasons.every(({ code }) => code === "JobFailed" || reasonCodes[code].part !== "A");
-  // The settle time alone is no reason to evaluate a GitRepo of one plain bundle again.
+  // `hasPassed` schedules another evaluation. That is skipped while a GitRepo deploys one bundle, equal on all clusters.
   const needsOwnSettleTime = present.length > 1 || present.some(mayDifferByCluster) || phase === "failed";
   return {
     present,
@@ -74,10 +75,12 @@ function createClusterCounter(
 /** The bundles that a cluster has lost without any commit, unless Fleet's commit has since removed them from another cluster. */
 function listUntargetedBundles({ view, memory: { absences, removed, commitMs } }: Scope): ReadonlySet<string> {
   const isLatestRemoval = ({ sinceMs, bundleName }: UntargetedBundle) => sinceMs >= commitMs || !removed.bundles.has(bundleName);
-  // A deleted cluster is soon dropped from `absences`, and the rollout may last longer.
+  const untargeted = absences.untargeted.filter(isLatestRemoval).map((it) => it.bundleName);
+  // If every cluster that lost a bundle in this rollout was deleted, the commit is not the cause. `absences` cannot show that,
+  // because it soon drops a deleted cluster, and the rollout may last longer.
   const clusters = [...removed.clusters.values()];
-  const onDeletedClusters = clusters.length > 0 && clusters.every((it) => view.getCluster(it) === null) ? removed.bundles : [];
-  return new Set([...absences.untargeted.filter(isLatestRemoval).map((it) => it.bundleName), ...onDeletedClusters]);
+  const areAllDeleted = clusters.length > 0 && clusters.every((it) => view.getCluster(it) === null);
+  return new Set(areAllDeleted ? [...untargeted, ...removed.bundles] : untargeted);
 }
 
 /** A Bundle with an error does not propagate its label to its clusters. */
@@ -85,6 +88,7 @@ function hasBundleError({ deployment }: EvaluatedDeployment, scope: Scope): bool
   return getBundleAssignment(scope, deployment.bundleName)?.health.code === "BundleError";
 }
 
+/** True if the bundle's clusters may read different files, or get different Helm values. */
 export function mayDifferByCluster({ digests, gitValues }: BundleRecord): boolean {
   return digests !== undefined || gitValues === "byTarget";
 }

@@ -17,6 +17,7 @@ export function getChangeOrigin(evaluated: readonly EvaluatedDeployment[], scope
   if (evaluated.some((it) => it.changedBy === memory.key?.commit)) return "own";
   // Every desired id has changed in this rollout, as for a target whose clusters have all just joined.
   if (evaluated.every((it) => it.assignment.staged !== "no")) return "own";
+  // Only changes of earlier commits are left. A failure from before this commit was already their outcome.
   if (evaluated.some((it) => it.verdict.status === "failed" && it.preexistingSinceMs !== Infinity)) return "none";
   return evaluated.some((it) => receivesChange(it, scope)) ? "inherited" : "none";
 }
@@ -45,6 +46,7 @@ export function adjustForUnappliedCommit(byIds: ChangeOrigin, failure: Failure |
   const isNewFailure = failure.standingSinceMs === undefined;
   const hasChangedBrokenBundle = failure.kind === "bundle" && failure.hasOpenChange === true;
   if (isNewFailure || hasChangedBrokenBundle) return "own";
+  // The failure is pre-existing. If the Job failed as before and wrote no Bundle, nothing reaches the clusters.
   const hasJobWrittenNothing = failure.kind === "job" && memory.writtenMs === Infinity;
   return hasJobWrittenNothing ? "none" : byIds;
 }

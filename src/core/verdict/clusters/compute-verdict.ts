@@ -8,6 +8,10 @@ import { reasonCodes, isMissingDependency } from "../reasons/reason-codes.ts";
 import { agentWorkMs } from "../tracking/track-responses.ts";
 import { newClusterGraceMs } from "./new-cluster.ts";
 
+// This file decides when the problem of one bundle on one cluster becomes a failure. An error, such as a failed Helm upgrade,
+// fails after the **grace** (`errorGrace`). Unfinished work, such as Pods that are not ready, fails after `notReadyDeadline`. A
+// pause never fails, and neither does a bundle whose agent is offline.
+
 /** The verdict on one bundle on one cluster, in one scope. */
 export interface Verdict {
   readonly status: "ready" | "updating" | "paused" | "offline" | "failed";
@@ -97,17 +101,16 @@ function hasApplyOrResourceError({ code, errorMs, isResourceError }: ObjectHealt
   return errorMs !== Infinity || (code === "NotReady" && isResourceError);
 }
 
-/**
- * True if the agent has not checked in since the problem began, so that the problem may be over. In a crash loop the agent
- * reports each round, which shows that it is online. An outage of an app that ran counts until the agent reports a recovery,
- * unless `maxOffline` allows the cluster to be switched off.
- */
+/** True if the agent may have gone offline since the problem began, so that the problem may be over without a report. */
 function mayHaveGoneOffline({ health, cluster, scope }: VerdictInput): boolean {
   const { code, hasRelapsed, brokenMs, isEstablished, outage } = health;
-  const isCrashLoop = code === "NotReady" && hasRelapsed;
-  if (isCrashLoop || getProvenCheckinMs(cluster) >= brokenMs) return false;
-  const isOutage = code === "NotReady" && isEstablished && outage.isOn;
-  return !isOutage || cluster === null || scope.maxOffline !== undefined || scope.mayBeOffline?.(cluster) === true;
+  // In a crash loop the agent reports each round, which shows that it is online.
+  if (code === "NotReady" && hasRelapsed) return false;
+  if (getProvenCheckinMs(cluster) >= brokenMs) return false;
+  const isOutageOfRunningApp = code === "NotReady" && isEstablished && outage.isOn;
+  if (!isOutageOfRunningApp || cluster === null) return true;
+  // Such an outage counts without a check-in, unless `maxOffline` allows the cluster to be switched off.
+  return scope.maxOffline !== undefined || scope.mayBeOffline?.(cluster) === true;
 }
 
 /**
@@ -117,7 +120,8 @@ function mayHaveGoneOffline({ health, cluster, scope }: VerdictInput): boolean {
 function evaluateMissingDependency(input: VerdictInput, timer: WakeTimer): Verdict {
   const { health, scope, bundleName } = input;
   // A corrected `dependsOn` changes only the Bundle, and the agent's report stays until its next try.
-  const sinceMs = Math.max(health.codeMs, getBundleAssignment(scope, bundleName)?.givenOrder ?? 0);
+  const bundleChangedMs = getBundleAssignment(scope, bundleName)?.givenOrder ?? 0;
+  const sinceMs = Math.max(health.codeMs, bundleChangedMs);
   const dueMs = sinceMs + scope.timing.notReadyDeadlineMs;
   if (isOffline(input, { isUnproven: false }, timer)) return { ...waiting, status: "offline", showsError: true };
   return timer.hasPassed(dueMs) ? { ...updatingVerdict, status: "failed", showsError: true, failedMs: dueMs } : waiting;
@@ -127,18 +131,19 @@ function newReadyVerdict(okMs: number): Verdict {
   return { status: "ready", okMs, isOverdue: false, isDeadlineExempt: false, showsError: false, failedMs: Infinity };
 }
 
-/** The time at which an error that began at `sinceMs` becomes a failure. */
+/** When an error that began at `sinceMs` becomes a failure. An error that no retry fixes usually gets only the minimum grace. */
 export function getGraceEndMs(
   { permanentMs }: ObjectHealth,
   sinceMs: number,
   { timing, memory }: Pick<Scope, "timing" | "memory">,
 ): number {
   const endMs = sinceMs + Math.max(timing.errorGraceMs, limits.errorGraceMinMs);
+  if (timing.isErrorGraceChosen === true) return endMs;
   // If the branch has a newer commit, the Job may have cloned it, and it may have caused the error. The next poll shows whether
   // it did.
   const isCommitUncertain =
     memory.confirmedMs === Infinity && memory.branchHead !== null && memory.branchHead.sha !== memory.key?.commit;
-  return timing.isErrorGraceChosen === true || isCommitUncertain ? endMs : Math.min(endMs, permanentMs + limits.errorGraceMinMs);
+  return isCommitUncertain ? endMs : Math.min(endMs, permanentMs + limits.errorGraceMinMs);
 }
 
 function getErrorDeadlineMs(health: ObjectHealth, scope: Scope): number {
@@ -156,16 +161,16 @@ function getWorkDeadlineMs(health: ObjectHealth, cluster: ClusterRecord | null, 
   return Math.max(health.brokenMs, cluster?.reconnectedMs ?? 0) + timing.notReadyDeadlineMs;
 }
 
-/**
- * True if no response from the agent is expected. A deleted Cluster counts as offline until its BundleDeployments are deleted
- * too.
- * With `maxOffline`, the result decides which clusters a success excludes. Otherwise it only describes a wait: a joining cluster
- * is then not shown as offline, and a cluster with missed check-ins is (fleet/checkins.ts).
- */
+/** True if no response from the agent is expected. `isUnproven`: no error shows, and `mayHaveGoneOffline` is true. */
 function isOffline({ cluster, scope }: VerdictInput, { isUnproven }: { isUnproven: boolean }, timer: WakeTimer): boolean {
+  // A deleted Cluster counts as offline until its BundleDeployments are deleted too.
   if (cluster === null || cluster.deleting === true) return true;
-  const isOnlyForDisplay = isUnproven && scope.maxOffline === undefined;
   const hasNeverCheckedIn = cluster.lastSeenMs === 0;
-  if (hasNeverCheckedIn) return !isOnlyForDisplay || timer.hasPassed(cluster.creationMs + offlineMinMs);
-  return timer.hasPassed(cluster.lastSeenMs + (isOnlyForDisplay ? getMissedCheckinsMs(cluster) : getOfflineAfterMs(cluster)));
+  // The result decides an outcome: it suspends a deadline, or lets a success exclude the cluster (exclude-offline.ts).
+  if (!isUnproven || scope.maxOffline !== undefined)
+    return hasNeverCheckedIn || timer.hasPassed(cluster.lastSeenMs + getOfflineAfterMs(cluster));
+  // The bundle waits without a deadline either way, so the result only describes the wait. A cluster that is still joining is not
+  // shown as offline at once, and any other cluster is shown as offline after a few missed check-ins.
+  if (hasNeverCheckedIn) return timer.hasPassed(cluster.creationMs + offlineMinMs);
+  return timer.hasPassed(cluster.lastSeenMs + getMissedCheckinsMs(cluster));
 }

@@ -43,7 +43,7 @@ export interface ClusterWait {
 export interface EvaluatedDeployment extends ClusterEvaluation, Blame {
   readonly deployment: BundleDeploymentRecord;
   readonly assignment: Assignment;
-  /** The commit whose change is open (`Assignment.changedBy`), also if Fleet still holds the change back; "" if there is none. */
+  /** Like `Assignment.changedBy`, but also set while Fleet holds the change back; "" if no commit has a change here. */
   readonly changedBy: string;
 }
 
@@ -72,14 +72,15 @@ export function evaluateDeployment(
   const startingMs = getStartingSinceMs(assignment, { cluster: record, gitRepo: view.gitRepo });
   const verdict = computeVerdict({ health, cluster: record, scope, bundleName: bundle, startingMs }, timer);
   const changedBy = findResponsibleCommit(scope, assignment, bundle);
-  const sinceMs = health.errorMs === Infinity ? Math.max(health.brokenMs, reconnectedMs) : health.errorMs;
+  const brokenMs = health.errorMs === Infinity ? Math.max(health.brokenMs, reconnectedMs) : health.errorMs;
+  const problemSinceMs = verdict.status === "ready" ? Infinity : brokenMs;
   // A new `dependsOn` changes no id, so only the Bundle's assignment shows which commit introduced it.
   const cause = changedBy || (isMissingDependency(health) ? (getBundleAssignment(scope, bundle)?.givenBy ?? "") : "");
   // No commit is blamed for a bundle that has never started on a new cluster.
-  const blame =
-    startingMs !== Infinity && verdict.status === "failed"
-      ? { preexistingSinceMs: startingMs, causeCommit: noCauseCommit }
-      : assignBlame(assignment, { changedBy: cause, sinceMs: verdict.status === "ready" ? Infinity : sinceMs }, memory);
+  const hasFailedToStart = startingMs !== Infinity && verdict.status === "failed";
+  const blame = hasFailedToStart
+    ? { preexistingSinceMs: startingMs, causeCommit: noCauseCommit }
+    : assignBlame(assignment, { changedBy: cause, sinceMs: problemSinceMs }, memory);
   let reason: Reason | null = null;
   if (labelledMs === Infinity) reason = { bundle, cluster, message: "", code: "ClusterCommit", sinceMs: memory.startedMs };
   // The last message of an offline agent may be out of date.
@@ -105,24 +106,21 @@ export function evaluateDeployment(
 }
 
 /**
- * The commit that is responsible for a BundleDeployment's state. This is `Assignment.changedBy`, except in two cases where the
- * Bundle shows more.
- * A held-back change does not show in the cluster's ids, and neither does a new `dependsOn`. Both came with the last change of
- * the Bundle.
- * If the previous Job may have cloned this commit, `carryOverAssignment` has attributed that Job's changes to this commit, with
- * the errors that they caused. A Bundle that changes in this rollout shows that the previous Job had other content. An error from
- * before the commit is then not blamed on the commit.
+ * The commit that is responsible for a BundleDeployment's state; "" if there is none. This is the commit that changed its ids
+ * (`Assignment.changedBy`), except in three cases where the Bundle shows more.
  */
 function findResponsibleCommit(scope: Scope, assignment: Assignment, bundleName: string): string {
   const { memory } = scope;
   const { health, changedBy, staged } = assignment;
+  // Fleet holds the change back, so the cluster still has its old ids.
+  if (hasOutdatedIds(assignment)) return getBundleAssignment(scope, bundleName)?.changedBy ?? "";
+  // A new `dependsOn` changes the Bundle, but no id.
+  if (health.code === "DependencyWait") return getBundleAssignment(scope, bundleName)?.changedBy || changedBy;
+  // Commit A breaks the cluster, and B follows before a poll confirms A. Since A's Job may have cloned B, `carryOverAssignment`
+  // attributes the change to B. If B's own Job then changes the Bundle, A's Job had other content, and B is not responsible.
   const hasCarriedError = changedBy === memory.key?.commit && staged === "no" && health.errorMs < memory.commitMs;
-  const mayBundleShowMore = hasOutdatedIds(assignment) || health.code === "DependencyWait" || hasCarriedError;
-  if (!mayBundleShowMore) return changedBy;
+  if (!hasCarriedError) return changedBy;
   const bundle = getBundleAssignment(scope, bundleName);
-  if (hasOutdatedIds(assignment)) return bundle?.changedBy ?? "";
-  if (health.code === "DependencyWait") return bundle?.changedBy || changedBy;
-  // Only the carried error is left.
   const hasBundleChanged = bundle !== undefined && bundle.staged !== "no";
   return hasBundleChanged ? "" : changedBy;
 }

@@ -5,7 +5,9 @@ import type { RolloutMemory } from "../tracking/memory.ts";
 import type { Failure } from "./failure.ts";
 import { noCauseCommit } from "../empty-values.ts";
 
-// A problem is blamed on the commit that had last changed the object when the problem began.
+// A problem is blamed on the commit that had last changed the object when the problem began. For example, commit A
+// sets a wrong image tag, and B changes a ConfigMap of the same bundle. The same Deployment is still not ready, so in B's rollout
+// the problem is **pre-existing**, and A is its cause.
 
 /** Which commit is blamed for the problem of one Bundle or BundleDeployment. */
 export interface Blame {
@@ -27,10 +29,12 @@ export function assignBlame(
   { key, commitMs }: RolloutMemory,
 ): Blame {
   if (sinceMs === Infinity) return currentCommitBlame;
+  // The object had a problem before its ids last changed, and still reports the same one.
   const earlier = showsSymptom(assignment) || assignment.health.code === "Modified" ? getRemainingProblem(assignment) : null;
-  // A problem that has outlasted the new work is pre-existing if another commit caused it, or none did and it predates this commit.
-  if (earlier !== null && earlier.commit !== key?.commit && (earlier.commit !== noCauseCommit || earlier.sinceMs < commitMs))
-    return { preexistingSinceMs: earlier.sinceMs, causeCommit: earlier.commit };
+  if (earlier !== null && earlier.commit !== key?.commit) {
+    const hasOtherCause = earlier.commit !== noCauseCommit;
+    if (hasOtherCause || earlier.sinceMs < commitMs) return { preexistingSinceMs: earlier.sinceMs, causeCommit: earlier.commit };
+  }
   // The commit is blamed if it has changed the object, or if the problem began after the commit arrived.
   if (changedBy === key?.commit || sinceMs >= commitMs) return currentCommitBlame;
   return { preexistingSinceMs: sinceMs, causeCommit: changedBy || findEarlierCauseCommit(assignment, key?.commit) };

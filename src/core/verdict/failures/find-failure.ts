@@ -54,14 +54,15 @@ function findJobFailure(scope: Scope, { rolloutReasons }: ScopeFindings, timer: 
  */
 export function findClusterFailure(scope: Scope, tally: Pick<ClusterTally, "failing" | "evaluated" | "change">): Failure | null {
   const failing = tally.failing.toSorted((one, other) => getRank(one) - getRank(other));
-  const caused = failing.filter((it) => it.preexistingSinceMs === Infinity);
-  const ordered = [...caused, ...failing.filter((it) => it.preexistingSinceMs !== Infinity)];
-  const firstReason = ordered[0]?.reason ?? null;
+  const sinceCommit = failing.filter((it) => it.preexistingSinceMs === Infinity);
+  const preexisting = failing.filter((it) => it.preexistingSinceMs !== Infinity);
+  const isOnlyPreexisting = sinceCommit.length === 0;
+  const deciding = isOnlyPreexisting ? preexisting : sinceCommit;
+  const firstReason = deciding[0]?.reason ?? null;
   if (firstReason === null) return null;
-  const origin = caused.length === 0 ? summarizePreexisting(failing, scope.memory) : blameLaterFailure(tally, scope.memory);
-  if ((caused.length === 0 ? failing : caused).every((it) => it.verdict.isOverdue))
-    return { ...buildDeadlineFailure(scope, firstReason), ...origin };
-  const clusters = ordered
+  const origin = isOnlyPreexisting ? summarizePreexisting(failing, scope.memory) : blameLaterFailure(tally, scope.memory);
+  if (deciding.every((it) => it.verdict.isOverdue)) return { ...buildDeadlineFailure(scope, firstReason), ...origin };
+  const clusters = [...sinceCommit, ...preexisting]
     .filter((it) => !it.verdict.isOverdue)
     .slice(0, limits.listedClustersMax)
     .map(({ cluster, deployment, assignment: { health }, reason, preexistingSinceMs }) => ({
@@ -141,6 +142,7 @@ function findOverdueReason(
   for (const candidate of candidates) {
     const { code, sinceMs, bundle } = candidate;
     if (reasonCodes[code].deadline !== "rollout" || broken.has(bundle)) continue;
+    // Fleet's controller is not stalled if it cannot read the repository, as after a mistyped `branch`.
     if (code === "GenerationNotObserved" && isRepoUnreadable(scope)) continue;
     // Not failures: a missed Job with all bundles labelled (a poll will confirm it), and a commit with nothing to deploy.
     if (code === "JobNotSeen" && isLabelled) continue;

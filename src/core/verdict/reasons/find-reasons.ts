@@ -25,17 +25,22 @@ export interface ScopeFindings {
 /** Checks all of `ReadyRule`, that there is at least one cluster, and that each Bundle has all of its BundleDeployments. */
 export function findReasons(scope: Scope, tally: ClusterTally, now: number): ScopeFindings {
   const { view, memory } = scope;
-  const applied = memory.appliedMs === Infinity ? checkCommitApplied(memory, view, now) : [];
-  const confirmed = memory.writtenMs === Infinity ? [] : checkCommitConfirmed(memory, view, now);
-  const rolloutReasons = [...applied, ...confirmed].map((it) => toGitRepoReason(scope, it));
+  // An applied commit violates no clause of rule A. A commit can be confirmed only after its Job has written Bundles.
+  const isApplied = memory.appliedMs !== Infinity;
+  const isWritten = memory.writtenMs !== Infinity;
+  const rolloutReasons = [
+    ...(isApplied ? [] : checkCommitApplied(memory, view, now)),
+    ...(isWritten ? checkCommitConfirmed(memory, view, now) : []),
+  ].map((it) => toGitRepoReason(scope, it));
   const bundles = checkBundles(scope);
   rolloutReasons.push(...bundles.reasons);
   if (view.bundles.size === 0) rolloutReasons.push(newReason(explainMissingBundles(scope, now), memory.startedMs));
   else if (tally.counts.total === 0 && tally.missing === undefined) rolloutReasons.push(newReason("NoTargets", memory.startedMs));
   // An app that stays broken must not hide what the commit itself waits for.
-  const reasons = [[...rolloutReasons, ...collectReasons(tally.waiting)], collectReasons(tally.preexisting)].flatMap((some) =>
-    some.toSorted((one, other) => reasonCodes[one.code].rank - reasonCodes[other.code].rank),
-  );
+  const reasons = [
+    ...sortByRank([...rolloutReasons, ...collectReasons(tally.waiting)]),
+    ...sortByRank(collectReasons(tally.preexisting)),
+  ];
   // A commit that is cloned by its SHA needs no poll, so a poll does not restart the settle time.
   const isConfirmedByPoll = memory.confirmedMs !== Infinity && !isSha(view.gitRepo.revision);
   const confirmedMs = Math.max(memory.writtenMs, isConfirmedByPoll ? memory.confirmedMs : memory.firstAppliedMs);
@@ -47,6 +52,10 @@ export function findReasons(scope: Scope, tally: ClusterTally, now: number): Sco
     confirmedMs,
     ownBundlesOkMs: bundles.ownOkMs,
   };
+}
+
+function sortByRank(reasons: readonly Reason[]): readonly Reason[] {
+  return reasons.toSorted((one, other) => reasonCodes[one.code].rank - reasonCodes[other.code].rank);
 }
 
 /** The names of the bundles that show an error of rendering or targeting. */

@@ -4,6 +4,10 @@ import { reasonCodes } from "./reason-codes.ts";
 import type { Reason } from "../rollout.ts";
 import type { Scope } from "../scope.ts";
 
+// A bundle's rolloutStrategy updates clusters in partitions, and stops at a partition with too many unready clusters. The
+// clusters that wait are **held back**. This file finds what they wait for, which gives a text such as "held back because staging
+// failed", and decides whether the wait has a deadline (`ClusterWait.on`).
+
 export interface ScopeDeployments {
   readonly scope: Scope;
   readonly evaluated: readonly EvaluatedDeployment[];
@@ -54,13 +58,12 @@ export function addWaits(
     if (verdict.status === "updating" && changedBy === memory.key?.commit && !isHeldBack(reason))
       working.add(deployment.bundleName);
   const describeWait = ({ code, bundle, message }: Reason): string => {
+    const failed = working.has(bundle) ? undefined : failures.get(bundle);
     // Fleet has staged the change on a cluster that is out of sync, so no partition blocks it.
-    const isStaged = code === "OutOfSync";
-    const failed = failures.get(bundle);
-    if (failed !== undefined && !working.has(bundle) && (isStaged || !failed.isBehindStop))
-      return formatFailureWait(failed, target);
+    if (code === "OutOfSync") return failed === undefined ? message : formatFailureWait(failed, target);
+    if (failed !== undefined && !failed.isBehindStop) return formatFailureWait(failed, target);
     const partition = memory.bundlesByName.get(bundle)?.heldBack?.partition;
-    return partition === undefined || isStaged ? message : formatPartitionWait(partition);
+    return partition === undefined ? message : formatPartitionWait(partition);
   };
   const waitWithoutFailure = isDeadlineExempt ? "excused" : "fleet";
   return evaluated.map((it) => {

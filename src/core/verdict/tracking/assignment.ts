@@ -16,10 +16,9 @@ import { reasonCodes } from "../reasons/reason-codes.ts";
 
 /**
  * One bundle on one cluster: what it should run, how that runs, and which commit changed it. Verdicts, counts and `changed` all
- * derive from this value. It outlives a rollout, so a commit that leaves it alone restarts no deadline and gets no blame. Only the
- * transitions in this file change it.
- *
- * A Bundle as a whole has an assignment too, with its generation in place of both ids.
+ * derive from this value. It outlives a rollout, so a commit that leaves it alone restarts no deadline and gets no blame. Only
+ * the transitions in this file change it. A change is **open** while `changedBy` names its commit, and **work** is a new
+ * `givenId`. A Bundle as a whole has an assignment too, with its generation in place of both ids.
  */
 export type Assignment = Readonly<MutableAssignment>;
 
@@ -212,37 +211,37 @@ export interface RolloutTransition {
   readonly isConfirmed: boolean;
   /** True if the ending rollout was a further attempt at `from`. A new `revision` begins with such an attempt. */
   readonly isRepeat: boolean;
-  /** True if no rollout has counted the object's ids: they came while no process watched, or with a commit that was not shown yet. */
+  /** True if no rollout has counted the object's ids: they came while no process watched, or with a commit not shown yet. */
   readonly isUnseen: boolean;
 }
 
-/**
- * Moves an assignment into the next rollout. A change that has run is closed. A change that has not run stays open, under the
- * commit that made it.
- * A Job clones the branch's head, so an unconfirmed Job of `from` may have brought the changes of `to`. They are attributed to
- * `to`, and so are ids that no rollout has counted. A change that was confirmed before a further attempt is not that attempt's
- * work.
- */
-export function carryOverAssignment(
-  assignment: MutableAssignment,
-  { from, to, isConfirmed, isRepeat, isUnseen }: RolloutTransition,
-): void {
+/** Moves an assignment into the next rollout. A change that has run is closed, and one that has not run stays open. */
+export function carryOverAssignment(assignment: MutableAssignment, transition: RolloutTransition): void {
+  const { from, to } = transition;
   const { changedBy, hasRun, health } = assignment;
-  // The watch of BundleDeployments can be ahead of the watch of GitRepos.
-  const isAhead = changedBy === to && to !== from;
+  const isReattributed = mayBelongToNextCommit(assignment, transition);
   const hasChangeRun = hasRun || health.okOrModifiedMs !== Infinity;
-  const isFromEarlierAttempt = isRepeat && assignment.staged === "no";
-  // A change of `from` may belong to `to` if its Job is unconfirmed. Any other change does if no rollout has counted it.
-  const mayBelongToNext = changedBy === from ? !isConfirmed && !isFromEarlierAttempt : isUnseen;
-  if (mayBelongToNext) {
+  if (isReattributed) {
     if (changedBy !== "" && assignment.givenBy === changedBy) assignment.givenBy = to;
     assignment.changedBy = to;
   } else if (changedBy !== to && hasChangeRun) assignment.changedBy = "";
-  if (mayBelongToNext && to === from) assignment.staged = "unconfirmed";
-  else assignment.staged = isAhead && !hasRun ? "withLabel" : "no";
+  // The watch of BundleDeployments can be ahead of the watch of GitRepos, so the ids of `to` can be seen before its rollout.
+  const wasSeenEarly = changedBy === to && !hasRun;
+  if (to === from) assignment.staged = isReattributed ? "unconfirmed" : "no";
+  else assignment.staged = wasSeenEarly ? "withLabel" : "no";
   assignment.labelledMs = Infinity;
   assignment.hasMoved = false;
   assignment.hasWorked = false;
+}
+
+/** True if the object's ids may have come with the commit `to`, although `changedBy` may name another commit or none. */
+function mayBelongToNextCommit({ changedBy, staged }: Assignment, transition: RolloutTransition): boolean {
+  const { from, isConfirmed, isRepeat, isUnseen } = transition;
+  if (changedBy !== from) return isUnseen;
+  // An earlier attempt at `from` made the change, so it does not matter what the last Job has cloned.
+  if (isRepeat && staged === "no") return false;
+  // A Job clones the branch's head. If `to` was pushed just after `from`, the Job of `from` may have deployed both.
+  return !isConfirmed;
 }
 
 /**
@@ -262,7 +261,7 @@ export function fixOutdatedStagedId(
 /** "reached": Fleet's rollout has come to the cluster, or has nothing for it. Otherwise the ids show nothing about the commit. */
 export type RolloutReach = "reached" | "heldBack" | "unknown";
 
-/** A change of the ids overrules the Bundle's status, which can stay outdated for ever (fleet-facts §1.6). */
+/** `heldBack` is from the Bundle's status, which can stay outdated for ever (fleet-facts §1.6). So new ids overrule it. */
 export function getRolloutReach(
   { staged }: Assignment,
   deployment: BundleDeploymentRecord,

@@ -22,7 +22,7 @@ export type RolloutMemory = Readonly<MutableMemory> & CommitProof;
 interface MutableMemory {
   readonly rule: ReadyRule;
   key: RolloutKey | null;
-  /** The last commit that Fleet applied before this rollout, and the earliest time since when it may run; null if there is none. */
+  /** The last commit that Fleet applied before this rollout, and the earliest time since when it may run; null if none. */
   previous: AppliedCommit | null;
   /** The last commit whose repository was known; null before the first check (core/reconcile/foreign-commit.ts). */
   shown: ShownCommit | null;
@@ -118,8 +118,9 @@ export function newMemory(rule: ReadyRule = readyRule): RolloutMemory {
 }
 
 /**
- * Begins an attempt. The last attempt's proofs are dropped, but the assignments stay. `isConfirmed`: the last Job is known to
- * have cloned its own commit. If not, that Job may have cloned the new commit, so the clusters that it changed stay changed.
+ * Begins an attempt: after a new commit, an edit of the GitRepo or a forced sync. The last attempt's `CommitProof` is dropped,
+ * but the assignments stay. `isConfirmed`: the last Job is known to have cloned its own commit. If not, that Job may have cloned
+ * the new commit, so the clusters that it changed stay changed.
  */
 export function beginAttempt(
   memory: MutableMemory & CommitProof,
@@ -127,15 +128,10 @@ export function beginAttempt(
   now: number,
 ): void {
   const { job, polls } = memory;
-  const { assignments } = memory.restored;
   const from = memory.key?.commit ?? "";
   const transition = { from, to: next.key.commit, isConfirmed, isRepeat: memory.commitMs < memory.startedMs };
-  for (const it of [...memory.bundles.values(), ...memory.deployments.values()]) {
-    // Just after a restart, the stored keys show which ids a rollout has counted. Otherwise, uncounted ids are those that came
-    // with another commit's label after the rollout was complete.
-    const isFromLaterCommit = memory.hasMetRule && it.labelledMs === Infinity && it.changedBy !== "";
-    carryOverAssignment(it, { ...transition, isUnseen: assignments.size > 0 ? !assignments.has(it.key) : isFromLaterCommit });
-  }
+  for (const it of [...memory.bundles.values(), ...memory.deployments.values()])
+    carryOverAssignment(it, { ...transition, isUnseen: hasUncountedIds(memory, it) });
   if (from !== next.key.commit) {
     if (isConfirmed) memory.removed.clusters.clear();
     memory.removed.bundles.clear();
@@ -148,6 +144,14 @@ export function beginAttempt(
   Object.assign(memory, attemptDefaults, next, { startedMs: now, progressMs: now });
   memory.job = { ...noJob, endedCount: job.endedCount, missedPollMs: polls.newestMs };
   memory.polls = { ...polls, laterCount: 0 };
+}
+
+/** True if the object's ids are not those of the rollout that is ending, nor of an earlier one. */
+function hasUncountedIds({ restored, hasMetRule }: MutableMemory, { key, labelledMs, changedBy }: Assignment): boolean {
+  // Just after a restart: the previous process did not store these ids.
+  if (restored.assignments.size > 0) return !restored.assignments.has(key);
+  // The rollout was complete, and then the object changed and got another commit's label.
+  return hasMetRule && labelledMs === Infinity && changedBy !== "";
 }
 
 /**

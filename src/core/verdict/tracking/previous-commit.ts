@@ -5,7 +5,7 @@ import type { RolloutMemory } from "./memory.ts";
 import type { PreviousCommit } from "../rollout.ts";
 import type { Scope } from "../scope.ts";
 
-/** The ending rollout's commit if Fleet has applied it; otherwise the existing value of `memory.previous`. */
+/** `memory.previous` for a new rollout: the commit that it replaces if Fleet has applied that, or else the old value. */
 export function getLastAppliedCommit(
   memory: RolloutMemory,
   { isConfirmed }: { isConfirmed: boolean },
@@ -21,8 +21,8 @@ export function getLastAppliedCommit(
 }
 
 /**
- * The commit that the clusters still run while Fleet shows a failed one. The clusters prove the running commit's outcome,
- * although its rollout was replaced.
+ * The commit that all clusters still run while Fleet shows a failed one. For example, B replaces A before A has settled, and B's
+ * Job fails. The clusters keep A, so A can still be reported as deployed.
  */
 export function findStillRunningCommit({ view, memory, timing }: Scope, timer: WakeTimer): PreviousCommit | undefined {
   const { previous, key, rule, removed, hasAllDeployments } = memory;

@@ -50,7 +50,10 @@ interface Row {
   readonly suffix: string;
 }
 
-/** A row without a problem, with an assignment that belongs in it for as long as no commit is added. */
+/**
+ * A cached row without a problem, and one assignment that belongs in it. The entry is valid only while `commits` has
+ * `commitCount` items, because `buildRowSuffix` writes a healthy object's `givenBy` only if `commits` already has it.
+ */
 interface HealthyRow {
   readonly assignment: Assignment;
   readonly row: Row;
@@ -61,7 +64,7 @@ function belongsInRow({ assignment }: HealthyRow, { changedBy, staged, givenBy }
   return assignment.changedBy === changedBy && assignment.staged === staged && assignment.givenBy === givenBy;
 }
 
-/** The position of `brokenMs` in `ProblemRow.numbers`. */
+/** The index of `brokenMs` in `ProblemRow.numbers`, after `staged`, `hasRun` and `unhealthyMs`. */
 const brokenMsIndex = 3;
 
 /** Serializes the assignments, with the oldest problems first. An object that does not fit counts as changed after a restart. */
@@ -131,6 +134,7 @@ function listNewestCauses({ bundles, deployments }: RolloutMemory): string[] {
   const orders = new Map<string, number>();
   let last: Assignment | undefined;
   const addCause = (it: Assignment) => {
+    // Consecutive objects mostly have the same values, which need not be set again.
     if (it.givenBy !== "" && (it.givenBy !== last?.givenBy || it.givenOrder !== last.givenOrder))
       orders.set(it.givenBy, it.givenOrder);
     last = it;

@@ -24,6 +24,10 @@ import { type RolloutMemory, removeTrackedObject, recordDeploymentCount, recordP
 import { computeAssignmentKey } from "./stored-assignments.ts";
 import { trackAgentResponse, isReportedByAgent, listNewlyCheckedIn, maskStaleReport } from "./track-responses.ts";
 
+// This file copies what Bundles and BundleDeployments show into their assignments (assignment.ts), before each verdict. An
+// object's **label** is the commit that it names, and its **work** is the deployment id that the agent was given. **Progress**,
+// such as a cluster that gets the label or becomes ready, restarts the deadline of Fleet's controllers.
+
 interface TrackingContext {
   readonly memory: RolloutMemory;
   readonly view: GitRepoView;
@@ -91,8 +95,9 @@ function trackBundle(context: TrackingContext, bundle: BundleRecord): void {
   recordSymptom(assignment, toSymptom(violation));
   const message = violation?.message ?? "";
   // An error stays in the status until the controller has processed a fix. So only a new text is known to come from the commit.
-  const isFresh = message !== health.message || (!isNewWork && health.permanentMs !== Infinity);
-  const isFromCommit = bundle.observedGeneration !== bundle.generation && isFresh;
+  const isNewText = message !== health.message;
+  const isAlreadyPermanent = !isNewWork && health.permanentMs !== Infinity;
+  const isFromCommit = bundle.observedGeneration !== bundle.generation && (isNewText || isAlreadyPermanent);
   const isLabelled = findViolation(memory.rule.bundle, { bundle, commit })?.code !== "BundleCommit";
   const observation = {
     violation,
@@ -230,9 +235,11 @@ function updateAssignment(
 function findChangingCommit(memory: RolloutMemory, assignment: Assignment, label: string): string {
   const { completedCommit, unconfirmedCommit, hasMetRule } = memory;
   const commit = getRolloutCommit(memory);
-  // A change after the whole rule held (a cluster that joins) does not belong to the rollout.
+  // The rollout is complete, so new ids under its own label (a cluster that joins) are not its change.
   if (hasMetRule) return label === commit ? assignment.changedBy : label;
-  // Work that no rollout has counted is attributed to the next commit (`carryOverAssignment`), even if it is seen only after it.
-  const isFromLaterCommit = completedCommit !== "" && label !== completedCommit && assignment.labelledMs === Infinity;
-  return label === unconfirmedCommit || isFromLaterCommit ? commit : label;
+  // The ids come from the previous commit's Job, which may have cloned this commit.
+  if (label === unconfirmedCommit) return commit;
+  // Commit A was complete, and C is being rolled out. Ids with the label of B, which no rollout has counted, are attributed to C.
+  const isAfterCompleted = completedCommit !== "" && label !== completedCommit && assignment.labelledMs === Infinity;
+  return isAfterCompleted ? commit : label;
 }

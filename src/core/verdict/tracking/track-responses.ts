@@ -21,12 +21,12 @@ export function trackAgentResponse(
 ): ResponseState {
   const { awaitingAgent } = memory;
   if (isGiven && !hasReported) awaitingAgent.set(uid, cluster?.lastSeenMs ?? 0);
-  // This is the cluster's last check-in at the time when the work was given.
-  const givenMs = awaitingAgent.get(uid);
-  if (givenMs === undefined) return { isPending: false, hasReconnected: false };
-  const hasCheckedIn = cluster !== null && getProvenCheckinMs(cluster) > givenMs;
-  const hasReconnected = hasCheckedIn && cluster.lastSeenMs - givenMs > getCheckinGapMaxMs(cluster);
-  const mayBeBusy = hasReconnected || (workSinceMs <= now && now < workSinceMs + agentWorkMs);
+  const checkinBeforeWorkMs = awaitingAgent.get(uid);
+  if (checkinBeforeWorkMs === undefined) return { isPending: false, hasReconnected: false };
+  const hasCheckedIn = cluster !== null && getProvenCheckinMs(cluster) > checkinBeforeWorkMs;
+  const hasReconnected = hasCheckedIn && cluster.lastSeenMs - checkinBeforeWorkMs > getCheckinGapMaxMs(cluster);
+  const isWorkRecent = workSinceMs <= now && now < workSinceMs + agentWorkMs;
+  const mayBeBusy = hasReconnected || isWorkRecent;
   const isPending = !hasReported && (!hasCheckedIn || mayBeBusy);
   if (!isPending) {
     awaitingAgent.delete(uid);
@@ -61,9 +61,9 @@ interface AgentWork {
 /** The BundleDeployments in `awaitingAgent` whose cluster has checked in. They did not change, so the change log misses them. */
 export function listNewlyCheckedIn({ awaitingAgent }: RolloutMemory, view: GitRepoView): readonly string[] {
   const uids: string[] = [];
-  awaitingAgent.forEach((givenMs, uid) => {
+  awaitingAgent.forEach((checkinBeforeWorkMs, uid) => {
     const deployment = view.bundleDeployments.get(uid);
-    if (deployment !== undefined && getProvenCheckinMs(view.getCluster(deployment)) > givenMs) uids.push(uid);
+    if (deployment !== undefined && getProvenCheckinMs(view.getCluster(deployment)) > checkinBeforeWorkMs) uids.push(uid);
   });
   return uids;
 }
