@@ -22,6 +22,11 @@ import { getContextKey } from "../destination/status-context.ts";
 import { listStreamsByName } from "../delivery/stream/state.ts";
 import { isRuleForStream } from "../state/rule-for-deleted-git-repo.ts";
 
+// Two GitRepos of one repository may write the same status context, such as "deploy", on the same commits. Only one owner keeps
+// the name, and the other's rule is dropped with a problem. Stricter rules protect the name of a gate, because a branch
+// protection rule trusts it. The **platform** is the namespaces fleet-default and fleet-local; any other is a tenant's. A
+// **final** rule comes from a ClusterNotification, and the GitRepo's namespace can neither change nor mute it.
+
 /** A rule's claim to write under a name on the git host, such as a status context. */
 interface Claim extends ContextOwner {
   /** The name, as a `getContextKey`. */
@@ -71,7 +76,7 @@ function isActive({ rule, gitRepo }: Pick<Claim, "rule" | "gitRepo">): boolean {
 /**
  * Chooses the owner of a contested name. Among the rules that can write in this shard, a final rule wins, then the oldest
  * Notification, then the first GitRepo by namespace and name. If a gate claims the name, only the rules in the namespace with the
- * strongest claim compete.
+ * strongest claim compete. If none of them can write, the strongest claim wins anyway, so that nobody here writes the name.
  */
 function selectWinner(state: CoreState, claims: readonly Claim[]): Claim | undefined {
   const sorted = claims.toSorted(compareOwners);
@@ -104,7 +109,7 @@ function rankUsage(state: CoreState, claim: Claim): number {
   return hasWritten(state, claim) ? 3 : 0;
 }
 
-/** True if the rule's stream uses the name, and has not been orphaned as "unreported". */
+/** True if the rule's stream uses the name. A stream whose Notification, destination or target was gone does not count. */
 function hasWritten(state: CoreState, { rule, gitRepo, key }: Claim): boolean {
   const name = isGroupingRule(rule) ? createGroupFinder(state)(gitRepo).name : gitRepo.name;
   return listStreamsByName(state.delivery, `${gitRepo.namespace}/${name}`).some(

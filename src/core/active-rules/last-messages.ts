@@ -20,6 +20,9 @@ import { isPager } from "../destination/receiver.ts";
 import { findResolveRule } from "../state/previous-rule.ts";
 import { hasStreamTarget } from "./orphan-reason.ts";
 
+// Runs just before a stream becomes an orphan, which is a stream without a GitRepo or a rule. For example, a GitRepo is deleted
+// while one of its apps has an open alert: no later verdict would resolve the alert, so the resolve is queued here.
+
 /**
  * Queues the last messages of a stream that has lost its rule. A pager always gets them; other receivers only if nothing but the
  * target was removed. Returns "vacant" if the stream must send its whole queue, because a pager waits for a resolve.
@@ -53,21 +56,23 @@ export function endDeletedStream(state: CoreState, stream: StreamState, now: num
   const pager = findPagerToResolve(state, stream);
   // A pager with an open alert gets its resolve even if the GitRepo was no longer reported.
   const isUnwanted = wasUnreported(stream) && pager === null;
-  const wasEndedBefore = stream.orphanedFor === "removed";
-  const shouldReport = !wasEndedBefore && !isUnwanted;
   if (isUnwanted) withdrawWaitingMessages(stream);
   // A rule with `isPrevious` is no longer in effect, and only resolves the alerts that it has opened.
   const isResolvingAtPager = stream.rule?.isPrevious === true && pager !== null;
   const rule = isResolvingAtPager ? pager : (findDeletedGitRepoRule(state, stream) ?? pager);
   setFinalRule(rule && isAppStream(stream.identity) ? toAppStreamRule(rule) : rule, stream);
-  if (!isUnwanted) reportAllAppsRemoved(state.delivery, { stream, rule, reason: "removed" }, now);
-  if (shouldReport) {
-    closeUntargetedStream(state.delivery, { stream, rule, isResolved: false }, now);
-    reportGitRepoRemoved(state, stream, now);
-    if (rule !== null && stream.identity.subject.startsWith(bundlePrefix))
-      reportBundleGone(state.delivery, { stream, rule }, now);
-  }
+  if (!isUnwanted) reportDeletion(state, { stream, rule }, now);
   reportFailureGone(state.delivery, { stream, rule: stream.rule, isDeleted: true }, now);
+}
+
+/** Queues the removal events. A stream is checked repeatedly, so most of them are queued only at the first check. */
+function reportDeletion(state: CoreState, { stream, rule }: { stream: StreamState; rule: Rule | null }, now: number): void {
+  const wasEndedBefore = stream.orphanedFor === "removed";
+  reportAllAppsRemoved(state.delivery, { stream, rule, reason: "removed" }, now);
+  if (wasEndedBefore) return;
+  closeUntargetedStream(state.delivery, { stream, rule, isResolved: false }, now);
+  reportGitRepoRemoved(state, stream, now);
+  if (rule !== null && stream.identity.subject.startsWith(bundlePrefix)) reportBundleGone(state.delivery, { stream, rule }, now);
 }
 
 /**
@@ -84,9 +89,11 @@ function findRemovedTargetRule(
   const unnamed = gitRepos
     .flatMap((it) => resolveGitRepoRules(state, it))
     .find((it) => isRuleForStream(it, { ...identity, target: "" }));
-  const candidate = unnamed ?? rule;
-  const spec = candidate && state.notifications.byKey.get(getNotificationKey(getRuleAuthor(candidate)))?.notification?.spec;
-  return !spec || spec.suspend === true ? null : (rule ?? candidate);
+  const ruleOfDestination = unnamed ?? rule;
+  if (ruleOfDestination === null) return null;
+  const spec = state.notifications.byKey.get(getNotificationKey(getRuleAuthor(ruleOfDestination)))?.notification?.spec;
+  const isNotificationInEffect = spec !== undefined && spec.suspend !== true;
+  return isNotificationInEffect ? (rule ?? ruleOfDestination) : null;
 }
 
 /**

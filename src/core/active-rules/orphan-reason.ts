@@ -20,11 +20,15 @@ import type { OrphanReason } from "../delivery/stream/orphan-state.ts";
 import { splitHistoriesByStage } from "./stage-histories.ts";
 import { addAppNames } from "../state/app-names.ts";
 
-/** Why the stream is an orphan; null if it is not. `gitRepos` has the stream's GitRepo, or the members of its group. */
+/**
+ * Why the stream is an orphan (its GitRepo or rule is gone or muted); null if it is not. `gitRepos` has the stream's GitRepo,
+ * or, with `group: repository`, the GitRepos that are reported together. It is empty if this shard has none of them.
+ */
 export function findOrphanReason(state: CoreState, stream: StreamState, gitRepos: readonly GitRepoRecord[]): OrphanReason | null {
   const { identity } = stream;
   if (gitRepos.length === 0 && isGroupStream(identity) && mayMembersExistElsewhere(state, stream)) return "unreported";
   if (gitRepos.length === 0 && hasMovedToOtherShard(state.handover, stream)) return "moved";
+  // A cleanup stream only closes what another stream has left behind, so no current rule belongs to it.
   if (isCleanupStream(identity)) return "unreported";
   if (gitRepos.length === 0) return "removed";
   const attached = gitRepos.flatMap((gitRepo) => {
@@ -33,7 +37,7 @@ export function findOrphanReason(state: CoreState, stream: StreamState, gitRepos
   });
   if (attached.length === 0) return isInvalid(state, identity, gitRepos) ? "muted" : "unreported";
   if (!attached.every(({ rule, gitRepo }) => isMutedFor(rule, gitRepo))) return null;
-  // A GitRepo's suspension does not mute a final rule, so such a rule is muted by its Notification.
+  // A GitRepo's suspension does not mute a rule with `isFinal`, so such a rule is muted by its Notification.
   return attached.every(({ rule, gitRepo }) => gitRepo.suspended && !rule.isFinal) ? "suspended" : "muted";
 }
 

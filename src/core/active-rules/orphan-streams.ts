@@ -26,8 +26,8 @@ import { endDeletedStream, endUnreportedStream } from "./last-messages.ts";
 import { findOrphanReason, subscribesToSubject } from "./orphan-reason.ts";
 
 /**
- * Orphans the streams whose GitRepo or rule is gone or muted, and closes their pending marks. A changed GitRepo costs O(streams
- * of its repository), a changed Notification O(streams).
+ * Orphans the streams whose GitRepo or rule is gone or muted: they get no more verdicts, and their pending marks are closed, for
+ * example with "No longer reported". A changed GitRepo costs O(streams of its repository), a changed Notification O(streams).
  */
 export function orphanStreams(state: CoreState, now: number): void {
   const { delivery, checksAllForOrphans, toCheckForOrphans } = state;
@@ -107,7 +107,8 @@ export function orphanEmptyTarget(state: CoreState, emptyTarget: EmptyTarget, no
     if (!isRuleForStream(rule, identity) || !isAboutRollouts(identity) || !subscribesToSubject(rule, identity.subject)) continue;
     // The stream of a preview or a source is skipped if the namespace has no grant for the stream's repository.
     if (isFollowedSubject(identity.subject) && !state.repositoryPolicy({ ...gitRepo, repo: stream.repo })) continue;
-    // Only marks, comment rows and histories could wrongly show "removed". Other streams must still send their queue.
+    // A "vacant" stream reports that the GitRepo has left the target. Marks, comment rows and histories would wrongly show that
+    // if the clusters have only moved to new targets. Other streams stay "vacant", because they must still send their queue.
     const { marksCommits, keepsRow, keepsRollouts = false } = getDestinationTraits(rule.config.type);
     const reason = (marksCommits || keepsRow || keepsRollouts) && wasRepartitioned(stream, emptyTarget) ? "unreported" : "vacant";
     // After a restart only this line gives the stream a rule for the rest of its queue.

@@ -72,15 +72,19 @@ type ShownStream = Pick<StreamState, "identity" | "rule" | "conditionError">;
  * (`inheritsNoSecret`), or if its `when` has failed. Any other error text can quote the platform's receiver.
  */
 export function listShowingNotifications({ identity, rule, conditionError }: ShownStream): readonly NotificationIdentity[] {
-  // A rule has `levels` only if an override applies to it.
+  // A rule has `levels` (the default and its overrides, in order) only if an override applies to it.
   if (rule?.levels === undefined) return [identity.notification];
   const author = getRuleAuthor(rule);
   const overrides = rule.levels.filter((it) => it.notification.kind === "Notification" && it.notification !== author);
   const withFailedFilter = overrides.findLast((it) => conditionError !== "" && it.configured?.when !== undefined);
-  const changing = withFailedFilter ?? overrides.findLast((it) => it.configured !== undefined);
-  if (changing === undefined) return [author];
-  if (author.kind === "Notification" || isPlatformNamespace(identity.gitRepoNamespace)) return [author, changing.notification];
-  return [rule.inheritsNoSecret === true || withFailedFilter !== undefined ? changing.notification : author];
+  const override = (withFailedFilter ?? overrides.findLast((it) => it.configured !== undefined))?.notification;
+  // No override changes this destination.
+  if (override === undefined) return [author];
+  const haveSameOwner = author.kind === "Notification" || isPlatformNamespace(identity.gitRepoNamespace);
+  if (haveSameOwner) return [author, override];
+  // A tenant overrides the platform's ClusterNotification.
+  const isTenantsError = rule.inheritsNoSecret === true || withFailedFilter !== undefined;
+  return [isTenantsError ? override : author];
 }
 
 /** The Notifications whose statuses count a stream: those that show its errors, and each override that applies to it. */
@@ -89,7 +93,7 @@ export function listCountingNotifications(state: CoreState, stream: StreamState)
   return [...listShowingNotifications(stream), ...levels.map((it) => it.notification).filter((it) => it.kind === "Notification")];
 }
 
-/** An orphan keeps the rule that it had before it was muted, so its rule is looked up. */
+/** A muted or otherwise orphaned stream still has its last active rule, so its current rule is looked up. */
 function getEffectiveRule(
   { inventory, notifications }: CoreState,
   { orphanedFor, gitRepoUid, identity, rule }: StreamState,

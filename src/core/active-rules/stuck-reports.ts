@@ -47,8 +47,9 @@ export function updateStuckStreams(state: CoreState, now: number): void {
     if (wait !== null) {
       // A wait continues across newer messages and other causes, until the stream delivers something or its repository changes.
       const key = `${stream.key} ${parseRepositoryKey(stream.repo)}`;
-      const earlierMs = before.get(key) ?? stream.stuck?.sinceMs ?? Infinity;
-      const sinceMs = Math.min(wait.sinceMs, earlierMs > stream.lastSentMs ? earlierMs : Infinity);
+      const earlierMs = before.get(key) ?? stream.stuck?.sinceMs;
+      const continuesEarlierWait = earlierMs !== undefined && earlierMs > stream.lastSentMs;
+      const sinceMs = continuesEarlierWait ? Math.min(wait.sinceMs, earlierMs) : wait.sinceMs;
       waits.sinceMs.set(key, sinceMs);
       const hasError = wait.cause === "history" && getGitError(state, stream) !== undefined;
       const dueMs = sinceMs + (hasError ? overdueAfterErrorMs : overdueMs);
@@ -105,7 +106,8 @@ function findWait(state: CoreState, stream: StreamState, now: number): Wait | nu
 function describeSendWait({ delivery }: CoreState, { stream, rule }: { stream: StreamState; rule: Rule }, sinceMs: number): Wait {
   const { head, lastError } = stream;
   const blocker = delivery.endpoints.getPauseReason(getHeadAddress(stream, rule));
-  // In a busy repository each "No changes" is replaced before it is overdue, so the wait of its whole side lane counts.
+  // In a busy repository each "No changes" is replaced before it is overdue. So the wait counts from the start of the pause of
+  // the queue that throttles these messages (side-lanes.ts), if that is earlier.
   if (blocker?.isOverBudget === true)
     return { cause: "writeBudget", reason: blocker.reason, sinceMs: Math.min(sinceMs, blocker.sinceMs) };
   if (head.phase === "storing") return { cause: "storage", reason: "waiting until its Delivery is written", sinceMs };

@@ -54,7 +54,8 @@ export function admitCommit(
   const forwardRelation = relations.has("ahead") ? "ahead" : "same";
   // The candidate contains every commit that the receiver may have, so the epoch continues.
   if (lastNonAncestor === -1) return { kind: "admit", relation: forwardRelation, base: findBase(forwardRelation), epoch };
-  // An earlier try to report the same transition may have started the new epoch already.
+  // An earlier try to report the same transition may have started the new epoch already. For example, if `seen` is B in epoch
+  // 0 and the unacknowledged rollback to A in epoch 1, then A stays in epoch 1.
   const isEpochOpen = seen
     .slice(lastNonAncestor + 1)
     .some((position) => position.epoch === epoch && position.commit === candidate.commit);

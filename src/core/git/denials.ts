@@ -5,6 +5,8 @@ import { getRepositoryKey } from "./parse-repository.ts";
 import type { GitQueryResult } from "./query-result.ts";
 
 const pauseMinMs = 5_000;
+/** The timeout of a denial that is not expected to end. Its retries use the longest pause, without a backoff. */
+const giveUpAtOnce = 0;
 /**
  * How long a forbidden query about commit order is retried, if no query about the repository has ever succeeded. It is short,
  * because an account without read access can still write statuses, and statuses wait for the order.
@@ -12,8 +14,9 @@ const pauseMinMs = 5_000;
 const firstOrderTimeoutMs = 30_000;
 
 /**
- * Decides whether the host's denial of a query is temporary or permanent. Giving up a query loses its pull requests, so a denial
- * that may be temporary is retried for an hour first.
+ * Decides whether the host's denial of a query is temporary or permanent. A query that is **given up** is still retried, but its
+ * readers stop waiting and get "unknownEver". That loses its pull requests, so a denial that may be temporary is retried for an
+ * hour first.
  */
 export class QueryDenials {
   /** The repositories for which a query has succeeded. */
@@ -44,8 +47,7 @@ export class QueryDenials {
     now: number,
   ): void {
     const key = toKindKey(pending.query);
-    // A timeout of 0 gives the query up at once. Its retries then use the longest pause, without a backoff.
-    const timeoutMs = isFinal ? 0 : this.#getTimeoutMs(pending.query, isForbidden === true);
+    const timeoutMs = isFinal ? giveUpAtOnce : this.#getTimeoutMs(pending.query, isForbidden === true);
     pending.deniedSinceMs ??= this.#permanentSinceMs.get(key) ?? now;
     const ageMs = now - pending.deniedSinceMs;
     pending.failures = 0;
@@ -53,8 +55,8 @@ export class QueryDenials {
     pending.isGivenUp = ageMs >= timeoutMs;
     const pauseMaxMs = pending.isGivenUp ? limits.queryAgainMs : limits.queryRetryMaxMs;
     const backoffMs = Math.max(Math.ceil(ageMs / 2), pauseMinMs);
-    pending.notBeforeMs = now + (timeoutMs === 0 ? pauseMaxMs : Math.min(backoffMs, pauseMaxMs));
-    if (pending.isGivenUp && timeoutMs > 0) this.#permanentSinceMs.set(key, pending.deniedSinceMs);
+    pending.notBeforeMs = now + (timeoutMs === giveUpAtOnce ? pauseMaxMs : Math.min(backoffMs, pauseMaxMs));
+    if (pending.isGivenUp && timeoutMs !== giveUpAtOnce) this.#permanentSinceMs.set(key, pending.deniedSinceMs);
     if (pending.isGivenUp) this.#givenUp.set(key, true);
     evictOldest(this.#permanentSinceMs, limits.gitQueriesMax);
     evictOldest(this.#givenUp, limits.gitQueriesMax);
@@ -66,7 +68,8 @@ export class QueryDenials {
    */
   #getTimeoutMs(query: GitQuery, isForbidden: boolean): number {
     if (this.#accessible.has(getRepositoryKey(query.repository))) return limits.queryAgainMs;
-    if (!isForbidden) return 0;
+    // The repository was not found, as opposed to a missing permission.
+    if (!isForbidden) return giveUpAtOnce;
     return isDetailQuery(query) ? limits.queryAgainMs : firstOrderTimeoutMs;
   }
 }

@@ -15,6 +15,10 @@ import { attachGroupMembers } from "../delivery/stream/attachment.ts";
 import { startWaitingForGit } from "../delivery/stream/blockers.ts";
 import { reportGroup } from "../reports/report.ts";
 
+// With `group: repository`, the GitRepos (**members**) of a namespace that follow one branch are reported as one **group**. For
+// example, `shop-web` and `shop-api` get a single status on each commit. Fleet polls each member separately, so they can show
+// different commits. The group reports the newest.
+
 /**
  * Passes the verdicts on a group's GitRepos to the group's streams. Called once for all members that changed in a step. Costs
  * O(members × rules).
@@ -57,15 +61,15 @@ function reconcileGroupStream(
   if (rollout === null) return { wakeAtMs: Infinity, effects: withdrawGroupMessages(state, { ...first, group }, now) };
   const memory = serializeMemberMemories(evaluated, now);
   const existing = findGroupStream(state, { ...first, group });
-  const relation =
-    existing === undefined ? "same" : compareToAbandonedCommit(existing, { members, commit: rollout.key.commit }, graph);
+  const relation = existing && compareToAbandonedCommit(existing, { members, commit: rollout.key.commit }, graph);
   if (relation === "unknownYet") return { wakeAtMs: Infinity, effects: withdrawGroupMessages(state, { ...first, group }, now) };
-  // The members that showed the previous commit are gone, and the remaining ones show an older commit.
+  // The members that showed the previous commit are gone, and the remaining ones show an older commit. That is not a rollback,
+  // so `attachStream` starts the stream again.
   const isDeserted = relation === "behind";
   const { effects, isReportDue, wakeAtMs } = reportGroup(state, { rule, rollout, memory, graph, isDeserted }, now);
   state.isReportDue ||= isReportDue;
   const stream = findGroupStream(state, { ...first, group });
-  // Keep the previous members until the request in flight has ended.
+  // The stream cannot start again while a request is in flight. Keep the previous members, so that it is still deserted later.
   if (isDeserted && stream?.head.phase === "sending") return { effects, wakeAtMs };
   if (stream !== undefined)
     attachGroupMembers(stream, {
@@ -75,14 +79,14 @@ function reconcileGroupStream(
   return { effects, wakeAtMs };
 }
 
-/** The relation of `commit` to the group's previous commit, if all members that showed the previous one are gone; else "same". */
+/** The relation of `commit` to the group's previous commit, if all members that showed the previous one are gone; else null. */
 function compareToAbandonedCommit(
   { shownBy }: StreamState,
   { members, commit }: { members: GroupWithMembers["members"]; commit: string },
   graph: CommitGraph,
-): RelationOrUnknown {
+): RelationOrUnknown | null {
   const areAllGone = shownBy.uids.length > 0 && shownBy.uids.every((uid) => !members.has(uid));
-  return areAllGone ? graph.relation(shownBy.commit, commit) : "same";
+  return areAllGone ? graph.relation(shownBy.commit, commit) : null;
 }
 
 /** The members that show the commit now or showed it before. */

@@ -19,6 +19,10 @@ import { hideForeignCommit } from "./foreign-commit.ts";
 import { EvaluationCache } from "../verdict/clusters/evaluation-cache.ts";
 import { findOfflineAllowance } from "../state/offline-allowance.ts";
 
+// A **partition** assigns each of a GitRepo's clusters to a target, and one evaluation gives the verdicts of all its targets. A
+// GitRepo may need several: a status counts all clusters together, a history has one target for each stage (`addStageTargets`,
+// which keeps the original set in `configured`), and a rule whose `when` accepts only production counts only those clusters.
+
 interface GitRepoWithRules {
   /** Its GitRepo includes the app names. */
   readonly view: GitRepoView;
@@ -122,15 +126,14 @@ export class GitRepoEvaluator {
   }
 
   #getEvaluation(request: VerdictRequest, resolver: StageResolver): RolloutEvaluation {
-    const { targets, target, isCounted, readsWorkloads } = request;
+    const { targets, target, readsWorkloads } = request;
     // If all clusters have one stage, the verdict on all of them is that stage's.
     const { configured } = targets;
+    // Only the unnamed target is configured, and exactly one stage target was added to it.
     const hasOneStageTarget = configured?.targets.length === 1 && targets.targets.length === 2;
     if (hasOneStageTarget && resolver.onlyStage === target)
       return this.#getEvaluation({ ...request, targets: configured, target: "" }, resolver);
-    // Requests that count the same stages of a target share one evaluation.
-    const counted = isCounted && [target, ...resolver.listForTarget(target).map((it) => (isCounted(it) ? it.name : uncounted))];
-    const key = counted === undefined ? targets.key : [targets.key, ...counted].join("\n");
+    const key = getPartitionKey(request, resolver);
     const evaluations =
       this.#evaluations.get(key) ??
       this.#evaluatePartition(excludeUncounted(this.getPartition(targets), request), this.#getSharedCache(targets, resolver));
@@ -142,10 +145,10 @@ export class GitRepoEvaluator {
 
   /**
    * Stages have the settings of the unnamed target. So if that is the only configured target, all its partitions share their
-   * work.
+   * work. undefined if there are other targets, or fewer than two stages.
    */
-  #getSharedCache({ configured, ...own }: TargetSet, { clusterStages }: StageResolver): EvaluationCache | undefined {
-    const { key, targets } = configured ?? own;
+  #getSharedCache(requested: TargetSet, { clusterStages }: StageResolver): EvaluationCache | undefined {
+    const { key, targets } = requested.configured ?? requested;
     if (targets.length > 1 || clusterStages.length < 2) return undefined;
     const shared = this.#sharedCaches.get(key) ?? new EvaluationCache(this.#now);
     this.#sharedCaches.set(key, shared);
@@ -175,6 +178,13 @@ export class GitRepoEvaluator {
     this.#sharedCaches.clear();
     return evaluateTargets(partition, now);
   }
+}
+
+/** Equal for the requests that can share one evaluation: they have the same targets, and count the same stages. */
+function getPartitionKey({ targets, target, isCounted }: VerdictRequest, resolver: StageResolver): string {
+  if (isCounted === undefined) return targets.key;
+  const stages = resolver.listForTarget(target).map((it) => (isCounted(it) ? it.name : uncounted));
+  return [targets.key, target, ...stages].join("\n");
 }
 
 /**

@@ -38,33 +38,58 @@ interface OccupancyInputs extends Pick<RolloutEvaluation, "rollout" | "listClust
 const leavingClusterMs = 30_000;
 
 export function computeOccupancy(state: CoreState, inputs: OccupancyInputs, now: number): Occupancy {
-  const { rule, partition, rollout, listClusters } = inputs;
-  const { clusters, phase, target, waitingFor } = rollout;
-  const findStream = (name: string) =>
-    state.delivery.streams.get(toStreamKey(buildStreamIdentity({ ...rule, target: name }, rollout.gitRepo, "")));
+  const { rule, rollout, listClusters } = inputs;
   const untilMs = state.losses.relabelledMs + leavingClusterMs;
-  if (now < untilMs && opensUnnamedTarget(inputs, findStream(""))) return { kind: "unsettled", untilMs };
-  if (clusters.total > 0 || !hasSeveralTargets(rule.targets)) return { kind: "occupied", rollout, eachCluster: listClusters };
-  // From here on, the target is one of several and has no cluster.
-  const hasFailureEmptied = (name: string) => phase === "failed" && hasLostBundles(name, findStream(name), partition);
-  if (hasFailureEmptied(target)) return markFailedOn(findLostClusters(target, partition), rollout);
-  const reasons = phase === "failed" ? [] : waitingFor.filter(({ code }) => code !== "NoTargets");
+  if (now < untilMs && opensUnnamedTarget(inputs, findStream(state, inputs, ""))) return { kind: "unsettled", untilMs };
+  if (rollout.clusters.total > 0 || !hasSeveralTargets(rule.targets))
+    return { kind: "occupied", rollout, eachCluster: listClusters };
+  return rollout.phase === "failed" ? classifyAfterFailure(state, inputs) : classifyWithoutFailure(state, inputs);
+}
+
+/** The rollout has failed, and this target is one of several and has no cluster. */
+function classifyAfterFailure(state: CoreState, inputs: OccupancyInputs): Occupancy {
+  const { rule, partition, rollout, listClusters } = inputs;
+  const wasEmptied = (target: string) => hasLostBundles(target, findStream(state, inputs, target), partition);
+  // The failed commit has removed the bundles from this target's clusters, so it has failed on those.
+  if (wasEmptied(rollout.target)) return markFailedOn(findLostClusters(rollout.target, partition), rollout);
+  // If no target reports the failure, the unnamed one does.
+  const isReportedNowhere =
+    partition.view.bundleDeployments.size === 0 && !rule.targets.targets.some((it) => wasEmptied(it.name));
+  return rollout.target === "" && isReportedNowhere
+    ? { kind: "occupied", rollout, eachCluster: listClusters }
+    : { kind: "vacant" };
+}
+
+/** The rollout has not failed, and this target is one of several and has no cluster. */
+function classifyWithoutFailure(state: CoreState, inputs: OccupancyInputs): Occupancy {
+  const { rule, partition, rollout, listClusters } = inputs;
+  const reasons = rollout.waitingFor.filter(({ code }) => code !== "NoTargets");
   // A "proof" only confirms what already runs. Any other reason means that Fleet may still create a BundleDeployment.
   if (reasons.some(({ code }) => reasonCodes[code].work !== "proof")) return { kind: "unsettled" };
-  // If relabelled clusters have dropped the GitRepo, the histories of its previous stages show that. It needs no unnamed one.
-  const isShownAsRemoved = isHistoryRule(rule) && phase !== "failed" && partition.memory.absences.untargeted.length > 0;
-  const isNowhere = partition.view.bundleDeployments.size === 0 && !rule.targets.targets.some((it) => hasFailureEmptied(it.name));
-  if (target === "" && isNowhere && !isShownAsRemoved) return { kind: "occupied", rollout, eachCluster: listClusters };
-  if (phase === "failed" || !hasUnreportedRemoval(findStream(target), inputs)) return { kind: "vacant" };
-  // Until the commit is confirmed, its Job may have cloned the next one.
+  // The unnamed target reports a GitRepo without any cluster, unless relabelled clusters have dropped the GitRepo and the
+  // histories of its previous stages show that.
+  const isShownAsRemoved = isHistoryRule(rule) && partition.memory.absences.untargeted.length > 0;
+  const isReportedNowhere = partition.view.bundleDeployments.size === 0 && !isShownAsRemoved;
+  if (rollout.target === "" && isReportedNowhere) return { kind: "occupied", rollout, eachCluster: listClusters };
+  if (!hasUnreportedRemoval(findStream(state, inputs, rollout.target), inputs)) return { kind: "vacant" };
+  // A commit has emptied the target. Until that commit is confirmed, its Job may have cloned the next one.
   if (reasons.length > 0) return { kind: "unsettled" };
   // The removal is reported as a success on 0 clusters.
   return { kind: "occupied", rollout: { ...rollout, phase: "ready", confirming: false, waitingFor: [] } };
 }
 
+function findStream({ delivery }: CoreState, { rule, rollout }: OccupancyInputs, target: string): StreamState | undefined {
+  return delivery.streams.get(toStreamKey(buildStreamIdentity({ ...rule, target }, rollout.gitRepo, "")));
+}
+
+/** True if the stream exists and is not an orphan, which is a stream that has lost its GitRepo, its rule or its clusters. */
+function isActive(stream: StreamState | undefined): boolean {
+  return stream?.orphanedFor === "";
+}
+
 /** True if clusters have appeared in the unnamed target of several, and that target has no active stream yet. */
 function opensUnnamedTarget({ rule, rollout }: OccupancyInputs, stream: StreamState | undefined): boolean {
-  return rollout.target === "" && rollout.clusters.total > 0 && hasSeveralTargets(rule.targets) && stream?.orphanedFor !== "";
+  return rollout.target === "" && rollout.clusters.total > 0 && hasSeveralTargets(rule.targets) && !isActive(stream);
 }
 
 function hasSeveralTargets({ targets, configured }: TargetSet): boolean {
@@ -80,7 +105,7 @@ function findLostClusters(target: string, { view, memory, matchTarget }: TargetP
 /** True if the target was in use until this rollout, and still has a cluster. A restart can lose which clusters had bundles. */
 function hasLostBundles(target: string, stream: StreamState | undefined, partition: TargetPartition): boolean {
   const { view, memory, matchTarget } = partition;
-  if (stream !== undefined && stream.orphanedFor !== "") return false;
+  if (stream !== undefined && !isActive(stream)) return false;
   if (findLostClusters(target, partition).length > 0) return true;
   // No removal is recorded for the target. One is assumed if a restart has lost the clusters, or if no Bundle is left.
   const mayHaveRemovedAnywhere = memory.isChangedEverywhere || view.bundles.size === 0;
@@ -107,13 +132,13 @@ function markFailedOn(lost: readonly ClusterRecord[], rollout: Rollout): Occupan
 /** True if a commit has emptied the target and the stream has not reported that yet, even if other commits have come since. */
 function hasUnreportedRemoval(stream: StreamState | undefined, { rule, partition, rollout }: OccupancyInputs): boolean {
   const { keepsRow, keepsRollouts = false } = getDestinationTraits(rule.config.type);
-  // A stream that is missing or an orphan reports nothing.
-  if (stream?.orphanedFor !== "") return false;
+  if (stream === undefined || !isActive(stream)) return false;
   if (hasOnlyAppEvents(rule)) {
     const hasApps = [...(stream.apps?.records.values() ?? [])].some((it) => it.isGone !== true);
     return hasApps && hasLostBundles(rollout.target, stream, partition);
   }
-  if (!keepsRow && !keepsRollouts) return false;
+  const isCommentOrHistory = keepsRow || keepsRollouts;
+  if (!isCommentOrHistory) return false;
   const { runs: runningCommit, lastRun, commits } = stream.journal;
   // The journal records a removal as a commit that runs without any bundle.
   const isRemovalRecorded = runningCommit !== "" && lastRun?.bundles?.length === 0;

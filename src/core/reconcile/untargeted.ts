@@ -44,6 +44,7 @@ export function updateUntargeted(state: CoreState, tracked: TrackedGitRepo, now:
   const recent = tracked.lost.filter((it) => now - it.ms <= recheckMs);
   if (before.length + recent.length === 0 || getHelmOpName(view.gitRepo.name) !== null) return Infinity;
   const all = new Map(before.map((it) => [getDeploymentKey(it), it]));
+  // A new loss takes the time of a recent one, so that both are reported together.
   const sinceMs = before.findLast((it) => now - it.sinceMs <= batchWindowMs)?.sinceMs ?? now;
   for (const loss of recent) {
     const { clusterNamespace, clusterName, bundleName } = loss.deployment;
@@ -55,18 +56,28 @@ export function updateUntargeted(state: CoreState, tracked: TrackedGitRepo, now:
   for (const it of view.bundleDeployments.values()) if (!it.deleting) all.delete(getDeploymentKey(it));
   const timer = new WakeTimer(now);
   const hasAppFromElsewhere = createAppPresenceCheck(state, view);
-  const untargeted = [...all.values()].map(createLossAnnotator(state, view)).flatMap((it): UntargetedBundle | [] => {
-    if (!timer.hasPassed(it.sinceMs + confirmedMs)) return it;
-    const cluster = view.getCluster(it);
-    const isClusterOrBundleGone = cluster === null || cluster.deleting === true || !memory.bundlesByName.has(it.bundleName);
-    const wasRelabelled = it.former !== undefined;
-    if (isClusterOrBundleGone || !wasRelabelled || timer.hasPassed(it.sinceMs + untargetedKeptMs)) return [];
-    if (it.isConfirmed === true) return it;
-    return hasAppFromElsewhere(it) ? [] : { ...it, isConfirmed: true };
-  });
+  const annotated = [...all.values()].map(createLossAnnotator(state, view));
+  const untargeted = annotated.flatMap((it) => confirmLoss(it, tracked, { timer, hasAppFromElsewhere }) ?? []);
   if (untargeted.length !== before.length || untargeted.some((it, index) => it !== before[index]))
     recordAbsences(memory, { ...memory.absences, untargeted });
   return timer.nextMs;
+}
+
+/** The loss as it stays in the list, confirmed once it is old enough; null if it has another cause, or has expired. */
+function confirmLoss(
+  loss: UntargetedBundle,
+  { view, memory }: TrackedGitRepo,
+  { timer, hasAppFromElsewhere }: { timer: WakeTimer; hasAppFromElsewhere: (location: DeploymentLocation) => boolean },
+): UntargetedBundle | null {
+  if (!timer.hasPassed(loss.sinceMs + confirmedMs)) return loss;
+  const cluster = view.getCluster(loss);
+  const isClusterOrBundleGone = cluster === null || cluster.deleting === true || !memory.bundlesByName.has(loss.bundleName);
+  const wasRelabelled = loss.former !== undefined;
+  if (isClusterOrBundleGone || !wasRelabelled) return null;
+  if (timer.hasPassed(loss.sinceMs + untargetedKeptMs)) return null;
+  if (loss.isConfirmed === true) return loss;
+  // For example, a cluster has moved from dev to prod, and now gets the app from `shop-prod` instead of `shop-dev`.
+  return hasAppFromElsewhere(loss) ? null : { ...loss, isConfirmed: true };
 }
 
 function getDeploymentKey(location: DeploymentLocation): string {
@@ -82,8 +93,8 @@ function hasBundleChanged({ deployment, ms }: LostDeployment, memory: RolloutMem
 }
 
 /**
- * Returns a function that sets `former` if the cluster's labels or groups have changed. That change may be observed after the
- * loss.
+ * Returns a function that sets `former` (the cluster's previous stage and targets) if its labels or groups have changed. That
+ * change may be observed after the loss.
  */
 function createLossAnnotator(state: CoreState, view: GitRepoView): (loss: UntargetedBundle) => UntargetedBundle {
   const { gitRepo } = view;
@@ -92,7 +103,8 @@ function createLossAnnotator(state: CoreState, view: GitRepoView): (loss: Untarg
   const listTargets = (previous: PreviousCluster) =>
     [...new Set(resolveGitRepoRules(state, gitRepo).map((it) => findClusterTarget(it.targets, previous)))].filter(Boolean);
   return (loss) => {
-    const cluster = loss.former === undefined ? view.getCluster(loss) : null;
+    if (loss.former !== undefined) return loss;
+    const cluster = view.getCluster(loss);
     const previous = cluster === null ? undefined : state.losses.getPrevious(cluster);
     if (previous === undefined || loss.sinceMs - previous.ms > labelReactionMaxMs) return loss;
     clusters ??= state.stageResolvers.getClusterStages(state.notifications.resolution.getStageSources(gitRepo));

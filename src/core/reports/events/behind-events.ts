@@ -58,7 +58,9 @@ export function reportBehind(
   const { head, wakeAtMs } =
     shouldFollow || hasOpenStream ? watchBranchHead(state, { ...subject, neededMs }, now) : { head: null, wakeAtMs: Infinity };
   const isHeadUnknown = shouldFollow && head === null;
-  const hasChanged = !isHeadUnknown && recordBehind(memory, shouldFollow && head?.sha !== memory.key?.commit, now);
+  const differsFromHead = shouldFollow && head?.sha !== memory.key?.commit;
+  // `recordBehind` starts or clears the timer `memory.behindMs`. Without a head, the timer is left as it is.
+  const hasChanged = !isHeadUnknown && recordBehind(memory, differsFromHead, now);
   const effects = subscribers.flatMap((subscriber) => {
     const bare = buildBehindMessage(subscriber, { ...subject, head }, now);
     const message = bare && setAcceptedStages(subscriber.rule, bare, getStages(subscriber.rule));

@@ -20,7 +20,11 @@ import type { TargetPartition } from "../../verdict/scope.ts";
 import type { ReportedBundles } from "../../state/reported-bundles.ts";
 import { getNotificationKey } from "../../state/notification-set.ts";
 
-/** Subjects that wait for a free stream are checked this often. */
+// Reports each bundle on each cluster separately, such as "web failed on prod-1". Each such pair has a stream only while it has
+// a queued message or a problem, and a rule has at most `limits.eventStreamsMax` of them for one GitRepo. The other pairs are
+// only recorded in `ReportedBundles`.
+
+/** Bundles that wait for a free stream are checked this often. */
 export const streamRetryMs = 1_000;
 
 const eventByState = { deployed: "BundleDeployed", failed: "BundleFailed", drifted: "BundleDrifted" } as const;
@@ -85,10 +89,8 @@ function reportBundle(
   // An "open" bundle has no outcome yet, so there is no message.
   const current =
     bundle.state === "open" ? null : buildBundleMessage({ rule, partition, bundle, event: eventByState[bundle.state] }, now);
-  const message =
-    current && !bundle.hasMoved && bundle.state !== "deployed"
-      ? keepReportedCommit(current, state.delivery.streams.get(key))
-      : current;
+  const isProblemOfSameContent = !bundle.hasMoved && bundle.state !== "deployed";
+  const message = current && isProblemOfSameContent ? keepReportedCommit(current, state.delivery.streams.get(key)) : current;
   const { isOpen, effects } = reportEvent(
     state.delivery,
     { identity, rule, message, isNormal: bundle.state === "deployed" },
@@ -132,9 +134,9 @@ function keepReportedCommit(message: Message, stream: StreamState | undefined): 
 }
 
 /**
- * Handles the streams of bundles that are gone, or moved to another target with their cluster. Under `every` the queue is still
- * sent. The receiver's position is kept for a day, as for clusters: otherwise a failed bundle that comes back healthy would stay
- * failed for the receiver. It is dropped if other bundles need a free stream (`isFull`).
+ * Handles the streams of bundles that are gone, or moved to another target with their cluster. The record of what the receiver
+ * shows is kept: otherwise a failed bundle that comes back healthy would stay failed for the receiver. It is dropped if other
+ * bundles need a free stream (`isFull`).
  */
 function releaseAbsentStreams(
   state: CoreState,
@@ -147,24 +149,26 @@ function releaseAbsentStreams(
     const stream = state.delivery.streams.get(key);
     // The response to the request in flight still needs the stream.
     if (stream?.head.phase === "sending") continue;
-    const removal = stream && reportBundleGone(state.delivery, { stream, rule }, now);
+    if (stream === undefined) {
+      reported.open.delete(key);
+      continue;
+    }
+    const removal = reportBundleGone(state.delivery, { stream, rule }, now);
     if (removal !== undefined) {
+      // BundleRemoved resolves the failure or drift that the receiver shows.
       effects.push(...removal.effects);
       if (!removal.isOpen) reported.open.delete(key);
-      continue;
-    }
-    if (stream !== undefined && rule.order === "every" && stream.queue.length > 0) {
-      // After a restart the stream has no rule yet.
+    } else if (rule.order === "every" && stream.queue.length > 0) {
+      // The queue is still sent. After a restart the stream has no rule yet.
       applyStreamRule(state.delivery, { stream, rule }, now);
-      continue;
-    }
-    if (stream !== undefined && !isFull && listPossiblePositions(stream).length > 0) {
+    } else if (!isFull && listPossiblePositions(stream).length > 0) {
+      // The receiver may have a message about the bundle. The stream stops sending, and is deleted after a day.
       effects.push(...withdrawStaleMessages(state.delivery, { stream, rule }, now));
       orphanStream(state.delivery, { stream, reason: "unreported" }, now);
-      continue;
+    } else {
+      closeStream(state.delivery, stream, now);
+      reported.open.delete(key);
     }
-    if (stream !== undefined) closeStream(state.delivery, stream, now);
-    reported.open.delete(key);
   }
   return effects;
 }
@@ -184,9 +188,8 @@ export function pruneReportedBundles(
     if (names.has(name)) continue;
     known.delete(name);
     // The destination's other targets get the clusters of one that is gone, and must not report their bundles again.
-    const successors = rules
-      .filter((it) => name.startsWith(getRuleKey({ ...it, target: "" })))
-      .flatMap((it) => known.get(getRuleKey(it)) ?? []);
+    const hasSameDestination = (it: Rule) => name.startsWith(getRuleKey({ ...it, target: "" }));
+    const successors = rules.filter(hasSameDestination).flatMap((it) => known.get(getRuleKey(it)) ?? []);
     for (const successor of successors.filter((it) => it.attempt === attempt))
       for (const uid of deployed) successor.deployed.add(uid);
   }

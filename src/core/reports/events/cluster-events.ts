@@ -27,6 +27,11 @@ import { buildClusterIdentity, parseClusterSubject, isClusterStream, buildWatchI
 import { applyStreamRule } from "./report-event.ts";
 import { type ClusterLiveness, findAllowedOffline } from "./liveness.ts";
 
+// Decides which receivers get a cluster's events. A **workspace** is a namespace with Clusters. A receiver has one stream for
+// each of its offline clusters, and one **watch stream** for each workspace, which sends nothing and only records that the
+// receiver was checked before. For example, a new Notification has no watch stream yet, so a cluster that has been offline for
+// a week is recorded as offline, but no message is sent.
+
 interface ClusterCheck {
   /** The registered clusters, by namespace. */
   readonly workspaces: ReadonlyMap<string, readonly ClusterLiveness[]>;
@@ -39,14 +44,18 @@ interface ClusterApps {
   readonly reportedBy: (rule: Rule) => readonly RoutedApp[];
 }
 
+interface EarlierStreams {
+  /** The `getDestinationKey` of each watch stream. */
+  readonly watching: ReadonlySet<string>;
+  /** The streams that have delivered a cluster's offline event, by `getDestinationKey` with the cluster's name. */
+  readonly offlineByCluster: ReadonlyMap<string, readonly StreamState[]>;
+}
+
 interface ClusterReportContext {
   /** The keys of the streams that have a cluster and a rule. */
   readonly open: Set<string>;
-  /**
-   * By `getWatchKey`. Without a cluster name: the streams that record that a destination watched the namespace before this
-   * check. With a cluster name: the streams that have delivered that cluster's offline event.
-   */
-  readonly watchStreams: () => ReadonlyMap<string, readonly StreamState[]>;
+  /** The streams from before this check, grouped at the first call. */
+  readonly getEarlierStreams: () => EarlierStreams;
   readonly getApps: (cluster: ClusterRecord) => ClusterApps;
   /** The clusters of one workspace, and those of them that have missed check-ins or have a stream. */
   readonly statuses: readonly ClusterLiveness[];
@@ -71,25 +80,28 @@ export function reportClusters(state: CoreState, { workspaces, departures }: Clu
     (it) => isClusterStream(it.identity) && !isCleanupStream(it.identity),
   );
   const withStream = new Set(streams.map((it) => parseClusterSubject(it.identity).name));
-  let grouped: ReturnType<ClusterReportContext["watchStreams"]> | undefined;
-  const watchStreams = () => (grouped ??= groupWatchStreams(streams));
+  let earlier: EarlierStreams | undefined;
+  const getEarlierStreams = () => (earlier ??= groupEarlierStreams(streams));
   for (const [namespace, statuses] of workspaces) {
     const affected = statuses.filter((it) => it.state !== "online" || withStream.has(it.cluster.name));
     for (const receivers of listActiveReceivers(state, namespace))
-      effects.push(...reportToDestination(state, { open, watchStreams, getApps, statuses, affected, receivers }, now));
+      effects.push(...reportToDestination(state, { open, getEarlierStreams, getApps, statuses, affected, receivers }, now));
   }
   return [...effects, ...orphanClusterStreams(state, { open, workspaces }, now)];
 }
 
-function groupWatchStreams(streams: readonly StreamState[]): ReadonlyMap<string, readonly StreamState[]> {
-  const watchStreams = streams.filter(
-    (it) => parseClusterSubject(it.identity).name === "" || it.acknowledged?.event === "ClusterOffline",
-  );
-  return Map.groupBy(watchStreams, ({ identity }) => getWatchKey(identity, parseClusterSubject(identity).name));
+function groupEarlierStreams(streams: readonly StreamState[]): EarlierStreams {
+  const getClusterName = (it: StreamState) => parseClusterSubject(it.identity).name;
+  const watchStreams = streams.filter((it) => getClusterName(it) === "");
+  const offline = streams.filter((it) => it.acknowledged?.event === "ClusterOffline");
+  return {
+    watching: new Set(watchStreams.map((it) => getDestinationKey(it.identity))),
+    offlineByCluster: Map.groupBy(offline, (it) => getDestinationKey(it.identity, getClusterName(it))),
+  };
 }
 
 /** The key is the same for all receivers of a destination. */
-function getWatchKey({ notification, destination, gitRepoNamespace }: StreamIdentity, clusterName = ""): string {
+function getDestinationKey({ notification, destination, gitRepoNamespace }: StreamIdentity, clusterName = ""): string {
   return [notification.name, destination, gitRepoNamespace, clusterName].join("/");
 }
 
@@ -134,12 +146,13 @@ interface ReceiversAndCluster {
   readonly cluster: ClusterRecord;
 }
 
+/** Passes each cluster of one workspace to the streams of one destination's receivers. */
 function reportToDestination(
   state: CoreState,
   context: ClusterReportContext & Pick<ReceiversAndCluster, "receivers">,
   now: number,
 ): DeliveryEffect[] {
-  const { receivers, statuses, affected, open, watchStreams, getApps } = context;
+  const { receivers, statuses, affected, open, getEarlierStreams, getApps } = context;
   const newReceivers = new Set(receivers.filter((receiver) => !recordWatching(state, { ...context, receiver }, now)));
   const allowed = new Map<string, ReadonlySet<ClusterLiveness>>();
   const isToleratedOffline = (status: ClusterLiveness, { targets: own, hasPresetEvents }: Rule) => {
@@ -153,24 +166,22 @@ function reportToDestination(
     const { cluster } = status;
     for (const { receiver, rule, identity } of listClusterStreams(state, { receivers, cluster }, now)) {
       const existing = state.delivery.streams.get(toStreamKey(identity));
-      const isFirstCheck = newReceivers.has(receiver) && !isUndelivered(watchStreams(), { identity, rule, cluster });
+      const isFirstCheck = newReceivers.has(receiver) && !isUndelivered(getEarlierStreams(), { identity, rule, cluster });
       // At a first check, an "unproven" cluster is recorded as offline too, so that it is not reported as a new outage later.
       const isOffline =
         (isOfflineForRule(rule, status) || (isFirstCheck && status.state === "unproven")) && !isToleratedOffline(status, rule);
       if (existing === undefined && (!isOffline || streamCount >= limits.eventStreamsMax)) continue;
-      // null: no offline event is due, because the cluster is not offline, is already reported, or is not for this receiver.
-      const apps =
-        isOffline && shouldReportOffline(existing, rule)
-          ? selectAppsToName(state, { receiver, rule, apps: getApps(cluster) })
-          : null;
-      if (existing === undefined && apps === null) continue;
+      const isUnreportedOutage = isOffline && shouldReportOffline(existing, rule);
+      const apps = isUnreportedOutage ? selectAppsToName(state, { receiver, rule, apps: getApps(cluster) }) : null;
+      const isOfflineEventDue = apps !== null;
+      if (existing === undefined && !isOfflineEventDue) continue;
       open.add(toStreamKey(identity));
       streamCount += 1;
       const message = isBackOnline(status, existing)
         ? composeClusterMessage(state, { rule, cluster, event: "ClusterOnline" }, now)
         : null;
-      if (apps === null) effects.push(...reportOfflineEnd(state, { identity, rule, message }, now));
-      else effects.push(...reportClusterOffline(state, { identity, rule, status, apps, isFirstCheck }, now));
+      if (isOfflineEventDue) effects.push(...reportClusterOffline(state, { identity, rule, status, apps, isFirstCheck }, now));
+      else effects.push(...reportOfflineEnd(state, { identity, rule, message }, now));
     }
   }
   return effects;
@@ -178,19 +189,17 @@ function reportToDestination(
 
 /**
  * True if a new receiver must be notified of a cluster that went offline earlier: its destination was already watching, and has
- * not delivered the event.
+ * not delivered the event. An event that went only to a chat does not count if the new receiver is a pager (`needsToPage`).
  */
 function isUndelivered(
-  watchStreams: ReturnType<ClusterReportContext["watchStreams"]>,
+  { watching, offlineByCluster }: EarlierStreams,
   { identity, rule, cluster }: Omit<ReceiverStream, "receiver"> & { cluster: ClusterRecord },
 ): boolean {
-  return (
-    watchStreams.has(getWatchKey(identity)) &&
-    (watchStreams.get(getWatchKey(identity, cluster.name)) ?? []).every((it) => needsToPage(it, rule))
-  );
+  const delivered = offlineByCluster.get(getDestinationKey(identity, cluster.name)) ?? [];
+  return watching.has(getDestinationKey(identity)) && delivered.every((it) => needsToPage(it, rule));
 }
 
-/** Only a joined message benefits from reporting a cluster early. */
+/** A cluster with `isEarly` counts only for a rule that joins the clusters of one outage into one message. */
 function isOfflineForRule(rule: Rule, { state, isEarly }: ClusterLiveness): boolean {
   return state === "offline" && (isEarly !== true || getEventJoinMode(rule) !== undefined);
 }

@@ -26,7 +26,7 @@ export interface ClusterLiveness {
   readonly isEarly?: true;
 }
 
-/** The deadlines that the clock must reach, and those that the watches must reach. */
+/** `timer` has the clock's time. `watched` has the time up to which the watches are known to have delivered all changes. */
 export interface LivenessTimers {
   readonly timer: WakeTimer;
   readonly watched: WakeTimer;
@@ -50,7 +50,7 @@ export function evaluateWorkspaceLiveness(
   const statuses = clusters.map((it) => evaluateLiveness(state, it, timers));
   if (statuses.every((it) => it.state !== "late")) return statuses;
   // Each agent checks in at its own offset within the interval. Without this, clusters that fail together would be detected one
-  // by one.
+  // by one. So a late cluster counts as offline if it stopped no later than one interval after the last offline cluster.
   const lastMs = statuses.reduce((ms, it) => (it.state === "offline" ? Math.max(ms, it.lastCheckinMs) : ms), -Infinity);
   const isSameOutage = (it: ClusterLiveness) => it.state === "late" && it.lastCheckinMs <= lastMs + it.cluster.checkinIntervalMs;
   return statuses.map((it) => (isSameOutage(it) ? { ...it, state: "offline", isEarly: true } : it));
@@ -78,6 +78,7 @@ function evaluateLiveness(
 /**
  * The clusters that are not checking in, but that `maxOffline` tolerates. Once the limit is exceeded, only those that were
  * offline before that outage stay tolerated. Otherwise the clusters that are always offline would keep the outage's alert open.
+ * For example, with `maxOffline: 2`, one cluster has been offline for a week and three fail today: only the first is tolerated.
  */
 export function findAllowedOffline(
   state: CoreState,
@@ -93,7 +94,7 @@ export function findAllowedOffline(
     const { maxOffline = 0 } = group[0]?.allowance ?? {};
     const missing = group.map((it) => it.status).filter(hasMissedCheckins);
     const offline = missing.filter((it) => it.state === "offline").sort((one, other) => one.lastCheckinMs - other.lastCheckinMs);
-    // At least one cluster of the group is never tolerated.
+    // `group` has the clusters that share one `maxOffline`. At least one of them is never tolerated.
     const allowedCount = Math.min(getAllowedOffline(maxOffline, group.length), group.length - 1);
     const firstOverLimit = offline[allowedCount];
     if (allowedCount === 0) return [];

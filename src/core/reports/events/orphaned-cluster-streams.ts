@@ -2,6 +2,7 @@ import { hasPaged, isResolveMessage } from "../../delivery/stream/alerted-receiv
 import { setOrphanRule } from "../../delivery/stream/attachment.ts";
 import { isCleanupStream } from "../../delivery/stream/cleanup-identity.ts";
 import type { DeliveryEffect } from "../../delivery/stream/effect.ts";
+import type { OrphanReason } from "../../delivery/stream/orphan-state.ts";
 import { closeStream } from "../../delivery/stream/state.ts";
 import type { StreamIdentity, StreamState } from "../../delivery/stream/stream.ts";
 import { isPager } from "../../destination/receiver.ts";
@@ -18,6 +19,10 @@ import { findClusterRule } from "./cluster-apps.ts";
 import { composeClusterMessage, isBackOnline, isReportedOffline, reportOfflineEnd } from "./cluster-stream.ts";
 import { parseClusterSubject, isClusterStream, watchSubject } from "./event-identity.ts";
 import type { ClusterLiveness } from "./liveness.ts";
+
+// Runs at the end of each check of the clusters, for the **orphans**: the streams whose cluster or rule is gone or suspended. For
+// example, a cluster pages, its destination is removed, and the cluster comes back. The pager must still get the resolve, so
+// `findResolveRule` rebuilds a rule from the receivers that the stream has recorded.
 
 interface ClusterCheck {
   /** The keys of the streams that have a cluster and a rule. */
@@ -45,11 +50,13 @@ export function orphanClusterStreams(state: CoreState, { open, workspaces }: Clu
     }
     statuses ??= new Map([...workspaces.values()].flat().map((it) => [toObjectKey(it.cluster.namespace, it.cluster.name), it]));
     const status = statuses.get(toObjectKey(identity.gitRepoNamespace, parseClusterSubject(identity).name));
-    // Without a status, the cluster was deleted. Only `eventStreamsMax` such streams are kept, plus those with queued messages.
-    if (status === undefined) deletedCount += 1;
-    if (status !== undefined) effects.push(...reportWithoutRule(state, { stream, status }, now));
-    else if (deletedCount <= limits.eventStreamsMax || queue.length > 0)
-      effects.push(...orphanDeletedCluster(state, stream, now));
+    if (status !== undefined) {
+      effects.push(...reportWithoutRule(state, { stream, status }, now));
+      continue;
+    }
+    // The cluster was deleted. Only `eventStreamsMax` such streams are kept, plus those with queued messages.
+    deletedCount += 1;
+    if (deletedCount <= limits.eventStreamsMax || queue.length > 0) effects.push(...orphanDeletedCluster(state, stream, now));
     else if (head.phase !== "sending") closeStream(state.delivery, stream, now);
   }
   return effects;
@@ -63,21 +70,27 @@ function reportWithoutRule(state: CoreState, { stream, status }: { stream: Strea
   const { identity } = stream;
   const { cluster } = status;
   const current = findClusterRule(state, { rules: listReceiverRules(state, identity), cluster }, now);
-  const rule = current?.suspended === true ? current : findResolveRule(state, stream);
+  const suspendedRule = current?.suspended === true ? current : undefined;
+  const rule = suspendedRule ?? findResolveRule(state, stream);
   const isDue =
     rule !== undefined && (!rule.suspended || isPager(rule.config)) && isReportedOffline(stream) && isBackOnline(status, stream);
   const message = isDue ? composeClusterMessage(state, { rule, cluster, event: "ClusterOnline" }, now) : null;
   const effects = isDue ? reportOfflineEnd(state, { identity, rule, message }, now) : [];
   if (!state.delivery.streams.has(stream.key)) return effects;
-  const isActive = rule?.suspended === false;
-  if (isActive) setOrphanRule(stream, rule);
-  // A muted stream is kept as long as its cluster exists, and does not keep a shared alert open.
-  const isMuted = current?.suspended === true || (isActive && isReportedOffline(stream));
-  // An orphan with the reason "vacant" can still send its queue (`isStreamMuted`).
-  const sendsResolve = isActive && isResolveMessage(stream.queue.at(-1));
-  const idleReason = isMuted ? "muted" : "unreported";
-  orphanStream(state.delivery, { stream, reason: sendsResolve ? "vacant" : idleReason }, now);
+  const canSend = rule?.suspended === false;
+  if (canSend) setOrphanRule(stream, rule);
+  const idleReason = suspendedRule === undefined ? "unreported" : "muted";
+  orphanStream(state.delivery, { stream, reason: canSend ? getResolvingReason(stream) : idleReason }, now);
   return effects;
+}
+
+/** The orphan reason of a stream that has a rule only to send its resolve. The reason decides whether the stream sends. */
+function getResolvingReason(stream: StreamState): OrphanReason {
+  // The resolve is queued. A "vacant" orphan still sends its queue (`isStreamMuted`).
+  if (isResolveMessage(stream.queue.at(-1))) return "vacant";
+  // The cluster is still offline. A "muted" orphan is kept as long as its cluster exists, and does not keep a shared alert open.
+  if (isReportedOffline(stream)) return "muted";
+  return "unreported";
 }
 
 /**
@@ -91,8 +104,8 @@ function orphanDeletedCluster(state: CoreState, stream: StreamState, now: number
     listReceiverRules(state, stream.identity).find((it) => it.target === stream.queue[0]?.target) ??
     findResolveRule(state, stream);
   const reportsRemoval = stream.queue.at(-1)?.event === "ClusterRemoved";
-  const rule =
-    configured && (reportsRemoval || getEventJoinMode(configured) !== undefined ? withOrderEvery(configured) : configured);
+  const needsOrderEvery = configured !== undefined && (reportsRemoval || getEventJoinMode(configured) !== undefined);
+  const rule = needsOrderEvery ? withOrderEvery(configured) : configured;
   if (rule !== undefined) setOrphanRule(stream, rule);
   const sendsQueue = rule?.order === "every" && !rule.suspended;
   orphanStream(state.delivery, { stream, reason: sendsQueue ? "vacant" : "unreported" }, now);
@@ -101,13 +114,8 @@ function orphanDeletedCluster(state: CoreState, stream: StreamState, now: number
 
 /** Resolves the alert of a cluster that was deleted while no process or no rule was watching. Only its name in Fleet is known. */
 function resolveMissedDeletion(state: CoreState, stream: StreamState, now: number): DeliveryEffect[] {
-  const { identity, sharedAlert } = stream;
-  if (!isReportedOffline(stream)) return [];
-  const rules = listReceiverRules(state, identity);
-  const previous = hasPaged(stream) && !rules.some((it) => it.suspended) ? findResolveRule(state, stream) : undefined;
-  const pager = previous?.suspended === false && isPager(previous.config) ? previous : undefined;
-  // Only a pager's alert and a shared alert need a resolve.
-  const rule = pager ?? (sharedAlert && rules.findLast((it) => !it.suspended));
+  const { identity } = stream;
+  const rule = isReportedOffline(stream) ? findRuleOfOpenAlert(state, stream) : undefined;
   if (rule === undefined) return [];
   const cluster = { namespace: identity.gitRepoNamespace, name: parseClusterSubject(identity).name };
   const content = { target: rule.target, gitRepo: null, key: null, startedMs: now, cluster, failure: "" };
@@ -116,6 +124,16 @@ function resolveMissedDeletion(state: CoreState, stream: StreamState, now: numbe
     { identity, rule, message: composeEventMessage({ ...content, event: "ClusterRemoved" }, now) },
     now,
   );
+}
+
+/** The rule that can resolve the stream's alert. Only a pager's alert and an alert that several clusters share need a resolve. */
+function findRuleOfOpenAlert(state: CoreState, stream: StreamState): Rule | undefined {
+  const rules = listReceiverRules(state, stream.identity);
+  if (hasPaged(stream) && !rules.some((it) => it.suspended)) {
+    const previous = findResolveRule(state, stream);
+    if (previous?.suspended === false && isPager(previous.config)) return previous;
+  }
+  return stream.sharedAlert === undefined ? undefined : rules.findLast((it) => !it.suspended);
 }
 
 /** The rules of the stream's receiver, in each target. */

@@ -33,7 +33,10 @@ interface SubjectUpdate {
   readonly message: Message | null;
   /** True for the normal state, which a receiver assumes without any message. */
   readonly isNormal: boolean;
-  /** Set for an event that a preset joins with those of other clusters or GitRepos. */
+  /**
+   * Set for an event that a preset joins with those of other clusters or GitRepos. For example, 30 clusters that go offline
+   * together have 30 streams, but one **shared alert** at the receiver.
+   */
   readonly joinCriteria?: JoinCriteria | undefined;
 }
 
@@ -92,12 +95,13 @@ function queueEvent(state: DeliveryState, update: SubjectUpdate & CertainUpdate,
   // A changed filter must not leave an alert open.
   const result = evaluateRuleFilter(endsSharedAlert ? { ...rule, when: null } : rule, message);
   if (result.kind !== "yes") {
-    const undecided = result.kind === "error" ? recordFilterError(state, { identity, rule, message, error: result.error }) : [];
-    if (existing === undefined) return { isOpen: false, effects: undecided };
+    const errorNotes = result.kind === "error" ? recordFilterError(state, { identity, rule, message, error: result.error }) : [];
+    if (existing === undefined) return { isOpen: false, effects: errorNotes };
     if (endsSharedAlert) setSharedAlert(existing, undefined);
+    // The recovery is not sent, but it is recorded, so that the same problem is reported again if it returns.
     if (isNormal && endWithoutReport(existing, rule, message.event)) markUnsaved(state, existing, { isUrgent: false, now });
     const { isOpen, effects } = settleStream(state, { stream: existing, rule, isNormal }, now);
-    return { isOpen, effects: [...undecided, ...effects] };
+    return { isOpen, effects: [...errorNotes, ...effects] };
   }
   const stream = existing ?? openEventStream(state, { identity, rule, message }, now);
   const sharedUpdate = updateSharedEvent(state, { stream, rule, message }, { isNormal, joinCriteria });
@@ -117,7 +121,8 @@ function updateSharedEvent(
   { isNormal, joinCriteria }: Pick<SubjectUpdate, "isNormal" | "joinCriteria">,
 ) {
   if (!isNormal) return joinCriteria && joinSharedAlert(state, update, joinCriteria);
-  return (joinCriteria ?? update.stream.sharedAlert) && leaveSharedAlert(update);
+  const mayShareAlert = joinCriteria !== undefined || update.stream.sharedAlert !== undefined;
+  return mayShareAlert ? leaveSharedAlert(update) : undefined;
 }
 
 /**
@@ -163,7 +168,7 @@ export function applyStreamRule(state: DeliveryState, { stream, rule }: { stream
   resumeStream(state, stream, now);
 }
 
-/** Clears the receiver's positions: they belong to a previous GitRepo of this name, whose deletion was missed. */
+/** Clears the receiver's positions (what it may have received). They are about a deleted GitRepo of the same name. */
 function resetForNewGitRepo(stream: StreamState, { gitRepo }: Message): void {
   attachGitRepo(stream, gitRepo);
   clearPositions(stream);
@@ -178,11 +183,15 @@ function isReported(stream: StreamState, { rule, message }: { rule: Rule; messag
     it.event === message.event && it.commit === message.commit;
   const last = stream.queue.at(-1);
   const isQueued = last !== undefined && last.gitRepo.uid === message.gitRepo.uid && isSameEvent(getFinalPosition(last));
-  if (last !== undefined && rule.order === "every") return isQueued;
-  // Under `latest` an equal queued message stays: the acknowledged position may belong to a previous GitRepo of that name.
-  if (isQueued || stream.acknowledged === null) return false;
-  const positions = listPossiblePositions(stream);
-  return (rule.order === "every" ? positions.slice(-1) : positions).every(isSameEvent);
+  // The whole queue is sent, so only the last message counts: the last queued one, or else the last one that may have arrived.
+  if (rule.order === "every") {
+    if (last !== undefined) return isQueued;
+    return stream.acknowledged !== null && listPossiblePositions(stream).slice(-1).every(isSameEvent);
+  }
+  // Under `latest`, true makes `settleStream` withdraw the queue. An equal queued message must stay: the acknowledged position
+  // may belong to a previous GitRepo of that name.
+  if (isQueued) return false;
+  return stream.acknowledged !== null && listPossiblePositions(stream).every(isSameEvent);
 }
 
 /** Withdraws messages that are no longer true, and closes the stream if nothing is left to send or to keep. */
