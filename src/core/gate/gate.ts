@@ -23,7 +23,11 @@ import {
 import type { GateObservation } from "./observation.ts";
 import { recordTimerRestart, timerRestartSchema } from "./timer-restart.ts";
 
-/** The state of a gate, which is a commit status with `healthyFor`. It is stored as it is, so its field names never change. */
+// A gate is a commit status that succeeds once the commit has been healthy on every cluster for `healthyFor`. Each check advances
+// its timer (healthy-time.ts). With `healthyFor: 30m`, a commit that is deployed at 12:00 passes once every cluster has checked
+// in after 12:30. A Pod that fails at 12:10 restarts the timer, or only pauses it within `unreadyGrace` (unready-periods.ts).
+
+/** The state of a gate. It is stored as it is, so its field names never change. */
 export const gateSchema = z.object({
   time: healthyTimeSchema,
   /** The last series of unready periods ("dips") that was tolerated. */
@@ -65,6 +69,7 @@ export function updateGate(before: Gate | undefined, check: GateCheck, now: numb
   const { time } = gate;
   const isDeployed = countsAsDeployed(gate, check, now);
   const { [commit]: _, ...otherPassed } = gate.passed;
+  // The state if the commit has neither passed nor a time to announce. The cases below add one or the other.
   const next = { ...gate, deployedCommit: isDeployed ? commit : "", passed: otherPassed, announcedMs: 0 };
   if (!isDeployed || time.isStopped) return next;
   const requiredMs = getRequiredMs(gate, rule);
@@ -75,6 +80,7 @@ export function updateGate(before: Gate | undefined, check: GateCheck, now: numb
   if (passes || staysPassed) return { ...next, setback: undefined, passed: { ...otherPassed, [commit]: "running" } };
   // No time is announced while an agent does not monitor its resources, or while the status explains an interruption.
   if (time.isBlind || describeTimerInterruption(gate, check) !== undefined) return next;
+  // During a tolerated unready period, the announced time assumes that the resources recover now.
   const soakEndMs = getSoakEndMs(
     time,
     isInUnreadyPeriod(gate) ? { ...observation, healthySinceMs: now } : observation,
@@ -169,9 +175,10 @@ function updatePassedCommits({ passed }: Gate, restart: TimerRestartReason): Gat
   return Object.fromEntries(Object.entries(passed).map(([commit, it]) => [commit, it === "running" ? restart : it]));
 }
 
-/** The gate must be checked again once the watches have delivered all changes up to this time. */
+/** The gate must be checked again once the watches have delivered all changes up to this time; Infinity for no such time. */
 export function getNextGateCheckMs(gate: Gate, { rule, observation }: GateCheck): number {
   const { time, dips } = gate;
+  // When `confirmUnreadySeries` can clear `unconfirmed`.
   const confirmedMs = dips?.unconfirmed?.untilMs ?? Infinity;
   if (time.isStopped) return confirmedMs;
   if (time.isBlind) return Math.min(confirmedMs, observation.checkinDeadlineMs);
@@ -181,16 +188,21 @@ export function getNextGateCheckMs(gate: Gate, { rule, observation }: GateCheck)
   // was watched.
   const keepsChecking = isHealthy ? time.provenMs < requiredMs || getUnreadyGraceMs(rule) > 0 : isInUnreadyPeriod(gate);
   if (!keepsChecking) return observation.checkinDeadlineMs;
-  // Gates with the same `healthyFor` are checked together, so that they share their writes.
-  const intervalMs = getGateCheckIntervalMs(time.countedMs < requiredMs ? getHealthyForMs(rule) : Infinity);
+  const isSoaking = time.countedMs < requiredMs;
+  // After the soak time, Infinity selects the longest interval.
+  const intervalMs = getGateCheckIntervalMs(isSoaking ? getHealthyForMs(rule) : Infinity);
+  // Checks fall on multiples of the interval, so gates with the same `healthyFor` are checked together and share their writes.
   const regularMs = (Math.floor(time.countedUntilMs / intervalMs) + 1) * intervalMs;
-  const soakEndMs = time.countedMs < requiredMs ? getSoakEndMs(time, observation, requiredMs) : Infinity;
+  const soakEndMs = isSoaking ? getSoakEndMs(time, observation, requiredMs) : Infinity;
   return Math.min(regularMs, soakEndMs, confirmedMs, observation.checkinDeadlineMs);
 }
 
 const checkinPollMaxMs = 15_000;
 
-/** How often a gate that waits only for check-ins must read them. A punctual check-in causes no verdict (routine-checkin.ts). */
+/**
+ * How often a gate that waits only for check-ins must read them; Infinity for any other gate. It must poll, because a punctual
+ * check-in does not cause its GitRepos to be evaluated again (routine-checkin.ts).
+ */
 export function getCheckinPollMs(gate: Gate, rule: Rule): number {
   const { time } = gate;
   const requiredMs = getRequiredMs(gate, rule);

@@ -2,6 +2,9 @@ import { z } from "zod";
 import type { EvaluationSettings } from "../verdict/scope.ts";
 import type { GateObservation } from "./observation.ts";
 
+// A dead agent leaves its last healthy report in place, so healthy time is first only counted, and is proven by later check-ins.
+// If 30 minutes are counted at 12:30, and one cluster last checked in at 12:20, then 20 minutes are proven.
+
 /** How long one content has run healthy on one set of clusters. A commit that changes nothing does not restart this time. */
 export const healthyTimeSchema = z.object({
   /** As in `GateObservation`. */
@@ -56,7 +59,8 @@ export function findTimerRestartReason(
   { modified }: Pick<EvaluationSettings, "modified">,
 ): TimerRestartReason | null {
   if (observation.content !== time.content) return "replaced";
-  // An agent also reports drift that is ignored. Only a process that was watching can distinguish such a report from a failure.
+  // A new report from an agent may mean that resources failed and recovered since the last check. With `modified: ignore` it may
+  // also be harmless drift. That is assumed only if the watches ran all the time, because they would have shown a failure.
   const mayBeDrift = modified === "ignore" && observation.watched.fromMs <= time.countedUntilMs;
   if (!observation.areResourcesReady || (observation.reports !== time.reports && !mayBeDrift)) return "ill";
   return observation.healthySinceMs === Infinity ? "unfinished" : null;
@@ -69,12 +73,16 @@ export function addHealthyTime(before: HealthyTime, observation: GateObservation
   const isStopped = observation.missedCheckinNames.length > 0;
   // After a missed check-in, the time that no check-in has proven is dropped, because the agent may have been down during it.
   if (isStopped || time.isStopped) return { ...time, reports, isStopped, countedMs: time.provenMs, countedUntilMs: now };
-  // The check that finds a schedule's window closed still counts the time until then, or a short window would count for nothing.
+  // Nothing is added between two checks that both find an agent not watching. The first such check still counts the time until
+  // then, or a short window of a schedule would count for nothing.
   const untilMs = before.isBlind && time.isBlind ? time.countedUntilMs : watched.untilMs;
-  const addedMs = Math.max(0, untilMs - Math.max(time.countedUntilMs, time.seenFromMs ?? 0, watched.fromMs, healthySinceMs));
+  // `healthySinceMs` is Infinity while a bundle is unhealthy, which adds no time.
+  const fromMs = Math.max(time.countedUntilMs, time.seenFromMs ?? 0, watched.fromMs, healthySinceMs);
+  const addedMs = Math.max(0, untilMs - fromMs);
   const countedMs = time.countedMs + (addedMs > checkGapMaxMs ? 0 : addedMs);
   const countedUntilMs = Math.max(time.countedUntilMs, untilMs);
-  const provenMs = Math.max(time.provenMs, countedMs - Math.max(0, countedUntilMs - checkedInMs));
+  const sinceOldestCheckinMs = Math.max(0, countedUntilMs - checkedInMs);
+  const provenMs = Math.max(time.provenMs, countedMs - sinceOldestCheckinMs);
   return { ...time, reports, countedMs, countedUntilMs, provenMs };
 }
 

@@ -7,8 +7,8 @@ import { describeGateProblem } from "./problem-text.ts";
 
 /**
  * The last series of unready periods that `unreadyGrace` has tolerated. In an unready period, resources are not ready and nothing
- * else is wrong. Periods with less than the steady time between them form one series: they share one grace, and the time between
- * them does not count. So a crash loop gains no healthy time, and uses up the grace.
+ * else is wrong. Periods with less than the steady time (`getSteadyMs`, up to ten minutes) between them form one series: they
+ * share one grace, and the time between them does not count. So a crash loop gains no healthy time, and uses up the grace.
  */
 export const unreadySeriesSchema = z.object({
   /** The time that was counted before the series. */
@@ -81,22 +81,32 @@ export function trackUnreadyPeriod(
       : beginUnreadyPeriod(before, { rule, observation }, now);
   const hasWorseProblem = !isUnready && observation.healthySinceMs === Infinity;
   if (now >= getUnreadyGraceEndMs({ time, dips }, rule) || hasWorseProblem) return null;
-  const fromMs = dips.unconfirmed?.fromMs ?? before.time.countedUntilMs;
-  const hasReported = observation.reports !== before.time.reports;
-  // An agent has reported during a gap between two checks, so a worse problem may have come and gone.
-  if (hasReported && now - before.time.countedUntilMs > checkGapMaxMs) return null;
-  const confirmedSeries = confirmUnreadySeries(
-    hasReported ? { ...dips, unconfirmed: { fromMs, untilMs: now } } : dips,
-    observation,
-  );
+  const confirmedSeries = checkAgentReports(dips, { lastCheck: before.time, observation }, now);
   if (confirmedSeries === null) return null;
   // With `healthySinceMs: Infinity`, the check is recorded but no healthy time is added.
   const stopped = addHealthyTime(time, { ...observation, healthySinceMs: Infinity }, now);
   if (isUnready) return { time: stopped, dips: confirmedSeries };
+  // The resources are ready again. The period's length is added to the series, and healthy time counts from now.
   return {
     time: { ...stopped, countedUntilMs: now },
     dips: { ...confirmedSeries, unreadyMs: confirmedSeries.unreadyMs + now - confirmedSeries.sinceMs, sinceMs: 0 },
   };
+}
+
+/**
+ * Each report of an agent replaces its last one, so a worse problem may have come and gone unless the gate was watching. Records
+ * new reports in `unconfirmed`, until the watches have covered their time. null if the gate was not watching.
+ */
+function checkAgentReports(
+  series: UnreadySeries,
+  { lastCheck, observation }: { readonly lastCheck: HealthyTime; readonly observation: GateObservation },
+  now: number,
+): UnreadySeries | null {
+  const hasReported = observation.reports !== lastCheck.reports;
+  if (!hasReported) return confirmUnreadySeries(series, observation);
+  if (now - lastCheck.countedUntilMs > checkGapMaxMs) return null;
+  const fromMs = series.unconfirmed?.fromMs ?? lastCheck.countedUntilMs;
+  return confirmUnreadySeries({ ...series, unconfirmed: { fromMs, untilMs: now } }, observation);
 }
 
 /** The healthy time up to the unready period is counted, unless it was too short to end the previous series. */
@@ -112,6 +122,7 @@ function beginUnreadyPeriod(
     { ...observation, healthySinceMs: 0, watched: { ...observation.watched, untilMs: sinceMs } },
     now,
   );
+  // The series that this period continues; undefined if it begins a new one.
   const series = time.countedMs < getSeriesEndMs(before, rule) ? before.dips : undefined;
   const keptMs = Math.min(time.countedMs, series?.keptMs ?? Infinity);
   const description = series && (series.description ?? describeGateProblem("Timer stopped by flapping", observation));

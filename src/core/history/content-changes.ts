@@ -8,25 +8,32 @@ import { getHistoryDetails } from "./update-rollouts.ts";
 // another stage's overlay gives new deployment ids to the same files. So the bundles' revisions and digests are compared.
 // `stamp` is the stored field that holds them.
 
-/** True if the message is about a commit that has had its outcome. */
+/** True if the message is about the history's current commit, and the history already has an outcome of that commit. */
 export function isRepeatedCommit({ rollout }: Message, { current }: Pick<RolloutHistory, "current">): boolean {
   return current.commit === rollout.key.commit && current.state !== "deploying" && current.state !== "waiting";
 }
 
+/** True if the commit itself has failed. Only a failure that began before the commit has `standingSinceMs`. */
 export function hasNewFailure({ failure }: Pick<MessageRollout, "failure">): boolean {
   return failure !== null && failure.standingSinceMs === undefined;
 }
 
 /**
- * Marks a message as "no change" if the clusters read the same files as before, and as undecided while the revision is unknown.
- * The message stays as it is if no content is stored to compare with, or if its commit has a rollout or has caused a failure.
+ * Withdraws a message's claim that its commit changed the target, unless the stored content (`stamp`) differs too. A commit that
+ * edits only the overlay of staging gives production new deployment ids, but must not begin a rollout there.
  */
 export function clearNoOpChange(message: Message, before: RolloutHistory | null, { stamp }: DesiredContent = {}): Message {
   const { rollout } = message;
+  // There is nothing to compare with, or the commit already counts as a change: it has a rollout, or has caused a failure.
   if (before?.stamp === undefined || before.rollouts[0]?.commit === rollout.key.commit || hasNewFailure(rollout)) return message;
-  const mayBeNoOp = stamp === undefined ? rollout.phase === "deploying" : compareBundleRevisions(before.stamp, stamp) === "none";
-  if (!mayBeNoOp) return message;
-  const change = stamp === undefined ? undefined : "none";
+  // Fleet's objects do not show the new content yet. The question stays open until they do, or until the outcome.
+  if (stamp === undefined) return rollout.phase === "deploying" ? clearChange(message, undefined) : message;
+  return compareBundleRevisions(before.stamp, stamp) === "none" ? clearChange(message, "none") : message;
+}
+
+/** `change` is undefined for "not known yet". */
+function clearChange(message: Message, change: "none" | undefined): Message {
+  const { rollout } = message;
   return {
     ...message,
     rollout: { ...rollout, changed: false, changes: undefined },

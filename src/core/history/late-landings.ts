@@ -15,6 +15,10 @@ import {
 import type { PastRollout, CommitDescription, RolloutHistory } from "./rollout-history.ts";
 import { getHistoryDetails } from "./update-rollouts.ts";
 
+// A rollout does not wait for a slow git host: it is stored with `pullRequestsPending` and incomplete lists of landings. Once the
+// host has responded, a later message lists the landings of all such rollouts together. This file distributes them: if #12 was
+// deployed with commit A and #14 with commit B, each goes to the rollout of its commit.
+
 /** Adds the pull requests that the git host identified late to the rollouts that added or removed them. */
 export function addLateLandings(history: RolloutHistory, message: Message): RolloutHistory {
   if (message.pullRequestsPending === true || message.forHistory === undefined) return history;
@@ -45,8 +49,8 @@ export function addLateLandings(history: RolloutHistory, message: Message): Roll
 }
 
 /**
- * The rollout in which a landing got its state. A commit that changed nothing has no rollout of its own, but may have finished
- * the rollout before it.
+ * The rollout in which a landing got its state, such as deployed or reverted. Normally that is the rollout of `state.commit`. But
+ * a commit that changed nothing has no rollout of its own, and may have finished the rollout before it.
  */
 function findLandingRollout(
   { state, mergeCommit }: NamedPullRequest,
@@ -72,6 +76,7 @@ interface LateLandings {
 function completeLandings(rollout: PastRollout, { message, rolloutByLanding, older }: LateLandings): PastRollout {
   const { title, author, mayLackPullRequests, listedAfter } = getHistoryDetails(message);
   const landings = [...rolloutByLanding.keys()];
+  // A landing that got its state elsewhere, as by a later revert, was still added by the rollout of its own merge commit.
   const isAdded = (it: NamedPullRequest) =>
     rolloutByLanding.get(it) === rollout ? getRemovalReason(it, message) === undefined : it.mergeCommit === rollout.commit;
   const added = landings.filter((it) => isAdded(it) && !isLandingRunning(it, older));
@@ -80,8 +85,10 @@ function completeLandings(rollout: PastRollout, { message, rolloutByLanding, old
     return by === undefined ? [] : [{ ...toPastPullRequest(it), by, reason: it.state?.reason }];
   });
   const last = added.findLast((it) => it.mergeCommit === rollout.commit) ?? added.at(-1);
-  // A stream keeps only its last commits. The landings of older commits all get their state with a later commit.
+  // A stream keeps only its last commits. If it has dropped this one, its landings got their state with a later commit, so none
+  // maps to this rollout.
   const mayHaveLostLandings = rollout.deployedMs !== undefined && ![...rolloutByLanding.values()].includes(rollout);
+  // The ledger has the landings only of the commits after `listedAfter`.
   const isAfterLedgerStart = listedAfter === undefined || older.some((it) => it.commit === listedAfter);
   return {
     ...rollout,
@@ -90,7 +97,7 @@ function completeLandings(rollout: PastRollout, { message, rolloutByLanding, old
     ...toLandingLists(
       mergeLandingChanges(getRolloutLandings(rollout), { added: added.map((it) => toAddedLanding(it, message)), removed }),
     ),
-    mayLackPullRequests: !mayHaveLostLandings && isAfterLedgerStart ? mayLackPullRequests : true,
+    mayLackPullRequests: mayHaveLostLandings || !isAfterLedgerStart || mayLackPullRequests,
     pullRequestsPending: undefined,
   };
 }
@@ -102,7 +109,7 @@ function replacePushesWithPullRequests(
   message: Message,
 ): PastRollout {
   const { pushes = [], pullRequests, lastChange } = rollout;
-  // If the message still lists a commit as a push, then a promotion has carried that push, and it stays a push.
+  // If the message lists the commit as a push too, that push came inside a promotion's pull request, and stays a push.
   const findLandingAt = (commit = "") => landings.findLast((it) => it.mergeCommit === commit);
   const named = pushes
     .flatMap((it) => findLandingAt(it.commit) ?? [])

@@ -25,6 +25,7 @@ interface ParentHistory {
   readonly after: RolloutHistory;
 }
 
+/** The bundle fields of a history after a message: `bundle` for a GitRepo of one bundle, and the other two for several. */
 export function updateBundleHistories(
   parent: ParentHistory,
   input: HistoryInput,
@@ -42,21 +43,23 @@ export function updateBundleHistories(
   if (count > bundlesMax) return { bundle: undefined, bundleCount: count, bundles: undefined };
   const unvisited = new Map((bundles ?? convertSingleBundle(parent.before)).map((it) => [it.bundle.name, it]));
   const isFirstReport = unvisited.size === 0;
-  // After an upgrade, bundles that have run for months wait for the settle time. That wait must not be recorded as a rollout.
+  // The GitRepo has run before, but has no bundle histories yet, as after an upgrade of Signalman. Its bundles count as deploying
+  // until the settle time has passed. So their histories begin only then, or that wait would be recorded as a rollout.
   if (isFirstReport && !isSettled && parent.before?.running !== undefined) return {};
-  const present = reports.flatMap((it) => {
+  const reported = reports.flatMap((it) => {
     const own = unvisited.get(it.names.name);
     unvisited.delete(it.names.name);
     if (it.isSkipped === true && own !== undefined) return { ...updateBundleHealth(own, it, message), isSkipped: true as const };
     return applyBundleReport(own, it, { parent, input, isFirstReport });
   });
   const reportedNames = collectBundleNames(report);
-  const others = [...unvisited.values()].flatMap((own) => {
+  const unreported = [...unvisited.values()].flatMap((own) => {
     if (!isSettled || !isNewlyDeleted(own, reportedNames)) return own;
     const removal = toBundleMessage(createRemovalReport(own, message), { message, own, change: "some" });
     return updateBundleHistory(own, { parent, input: { ...input, message: removal }, names: own.bundle });
   });
-  return { bundle: undefined, bundleCount: count, bundles: trimBundleHistories([...present, ...others], message.createdMs) };
+  const kept = trimBundleHistories([...reported, ...unreported], message.createdMs);
+  return { bundle: undefined, bundleCount: count, bundles: kept };
 }
 
 /** Updates the health of each bundle, or records that it was deleted. */
@@ -91,6 +94,7 @@ function mayHaveDeletedBundles({ event, forHistory, rollout }: Message): boolean
   return event === "GitRepoRemoved" || (forHistory?.bundles !== undefined && rollout.phase === "failed");
 }
 
+/** The bundle's history after its report, as a list for `flatMap`; empty if the bundle still has no history. */
 function applyBundleReport(
   own: BundleHistory | undefined,
   report: BundleReport,
@@ -116,6 +120,7 @@ function applyBundleReport(
   }));
 }
 
+/** Applies a message to a bundle's history as if it were a GitRepo's. Returns a list, like `applyBundleReport`. */
 function updateBundleHistory(
   own: BundleHistory | undefined,
   { parent, input, names }: { parent: ParentHistory; input: HistoryInput; names: BundleNames },
@@ -168,8 +173,8 @@ function detectFirstChange({ names }: BundleReport, { forHistory, isRestated, re
 }
 
 /**
- * Finds the last change of a bundle that ran before its own history began, in the GitRepo's rollouts. The search ends at a
- * rollout that does not list all bundles that it changed.
+ * Sets `lastChange` for a bundle that ran before its own history began. The newest of the GitRepo's rollouts that changed the
+ * bundle supplies it, if that rollout was deployed and had only one landing: of several, any might have been the cause.
  */
 function addEarlierChange(message: Message, name: string, parent: RolloutHistory | null): Message {
   for (const rollout of parent?.rollouts ?? []) {
@@ -183,11 +188,13 @@ function addEarlierChange(message: Message, name: string, parent: RolloutHistory
         ...message,
         forHistory: { ...getHistoryDetails(message), lastChange: lastChange && { ...lastChange, headSha: "" } },
       };
-    if (isNamed || added.length + changed.length < addedCount + changedCount) break;
+    const mayHaveChangedBundle = isNamed || added.length + changed.length < addedCount + changedCount;
+    if (mayHaveChangedBundle) break;
   }
   return message;
 }
 
+/** A removal is reported as a success on no clusters, which is what `isRemovalRollout` tests for. */
 function createRemovalReport({ bundle }: BundleHistory, { rollout }: Message): BundleReport {
   const clusters = { ...rollout.clusters, total: 0, ready: 0, failed: 0, offline: 0 };
   const ready = { phase: "ready", failure: null, clusters, waitingFor: [] } as const;

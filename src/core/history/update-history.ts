@@ -33,6 +33,7 @@ export function updateHistory(stored: StoredHistory | null, input: HistoryInput)
     blocked: updateBlocked(before, updated, message),
   };
   const history = addSingleBundleFailure({ ...updated, ...parts }, message);
+  // `addLateLandings` can change older rollouts, which `isSameHistory` does not compare. It returns `before` itself otherwise.
   const mayBeSame = completed === before && history.current.commit === before?.current.commit;
   // A history with `unkeptMs` is written even if it is the same, because readers show it as "unknown" until that field is gone.
   if (stored !== null && stored.unkeptMs === undefined && mayBeSame && isSameHistory(history, stored.history)) return null;

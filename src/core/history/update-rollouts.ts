@@ -31,6 +31,7 @@ export function updateRollouts(before: PriorState, message: Message): readonly P
   const subject = isNewRollout ? createRollout(message, prior.rollouts) : newest;
   const rest = isNewRollout ? endNewestRollout(prior.rollouts, message) : older;
   const { phase, key } = message.rollout;
+  // The details of a deployed rollout (title, versions and landings) are final.
   const wasAlreadyDeployed = !isNewRollout && subject.deployedMs !== undefined;
   // A newer commit that has no outcome may yet turn out to be a rollout of its own.
   const isUndecidedCommit = subject.commit !== key.commit && phase === "deploying";
@@ -40,9 +41,10 @@ export function updateRollouts(before: PriorState, message: Message): readonly P
   const attributed = attributePreexistingFailure([ended, ...markRolledBack(rest, detailed)], message, {
     hadFailed: subject.failure !== undefined && subject.isHeldUp !== true,
   });
-  const rollouts = takesDetails && phase === "ready" ? recordLandingEdits(attributed, message) : attributed;
-  const recoveredMs = (takesDetails ? ended.deployedMs : undefined) ?? message.createdMs;
-  return phase === "ready" ? rollouts.map((it) => endFailure(it, recoveredMs)) : rollouts;
+  if (phase !== "ready") return attributed;
+  // A success ends every open failure: when the rollout was deployed, or now if it had been deployed before.
+  if (wasAlreadyDeployed) return attributed.map((it) => endFailure(it, message.createdMs));
+  return recordLandingEdits(attributed, message).map((it) => endFailure(it, ended.deployedMs ?? message.createdMs));
 }
 
 /** The message's `forHistory`, or a substitute for a sample and for the message of `render --gitrepo`, which have none. */
@@ -84,6 +86,8 @@ function createRollout(message: Message, older: readonly PastRollout[]): PastRol
   // Messages have `rolledBackFrom` for as long as Fleet stays behind that commit. A move forwards in that time is not a rollback.
   const isRollback = event === "GitRepoRolledBack" || (relation !== "ahead" && message.rolledBackFrom !== "");
   const rolledBackFrom = isRollback ? getRolledBackFrom(message) : "";
+  // `wasFound`: the commit was deployed before anything watched it. It is already healthy in the first message of a stream or a
+  // history, or it is degraded, which only a commit that has run can be.
   const mayPredateHistory = relation === "first" || (older.length === 0 && getHistoryDetails(message).change !== "some");
   const wasFound = event === "GitRepoDegraded" || (rollout.phase === "ready" && mayPredateHistory);
   // By Fleet's times, an attempt can start before the previous rollout started or was removed. The history keeps them in order.
@@ -135,8 +139,9 @@ function applyDetails(
 }
 
 /**
- * True if the message does not account for the pull requests that run. That happens if the process died before it stored their
- * success, and a force-push removed them before the next process started.
+ * True if the message counts its landings from another commit than the one that runs, and omits some of the running rollout's.
+ * For example, the history has #12 as deployed, but the process died before the stream stored that. A force-push then removes
+ * #12 before the next process starts, whose message does not list the removal.
  */
 function skipsRunning(message: Message, { rollouts, running }: PriorState): boolean {
   const ran = rollouts.find((it) => it.deployedMs !== undefined);
@@ -172,14 +177,17 @@ function endFailure(rollout: PastRollout, untilMs: number): PastRollout {
 function markRolledBack(older: readonly PastRollout[], rollback: PastRollout): readonly PastRollout[] {
   const { commit, rolledBackFrom } = rollback;
   if (rolledBackFrom === undefined) return older;
-  const targetIndex = older.findIndex((it) => it.commit === commit);
+  const returnIndex = older.findIndex((it) => it.commit === commit);
   const rolledBackIndex = older.findIndex((it) => it.commit === rolledBackFrom);
   const addedByRollout = older.map((it) => getRolloutLandings(it).added);
   const addingIndexes = getRolloutLandings(rollback).removed.map((removed) =>
     addedByRollout.findIndex((it) => includesLanding(it, removed)),
   );
-  const undoneCount = targetIndex === -1 ? Math.max(rolledBackIndex, 0, ...addingIndexes) + 1 : targetIndex;
+  // `older` is newest first, so this is the oldest rollout that is known to be undone. The newest one always is.
+  const oldestUndoneIndex = Math.max(0, rolledBackIndex, ...addingIndexes);
+  const undoneCount = returnIndex === -1 ? oldestUndoneIndex + 1 : returnIndex;
   return older.map((it, index) => {
+    // A rollout stays "replaced", unless the rollback itself has replaced it.
     const isUndone = index < undoneCount && (it.outcome !== "replaced" || index === 0);
     return isUndone ? { ...it, outcome: "rolledBack" } : it;
   });

@@ -18,6 +18,10 @@ import {
 } from "./apps.ts";
 import { listStageOfflineClusters } from "./offline-clusters.ts";
 
+// `buildGitRepoApps` makes one app of each group of GitRepos. This file splits those by bundle: if the GitRepos shop-staging and
+// shop-prod both have the bundles `web` and `db`, the app `shop` becomes the apps `web` and `db`, each with two stages. The
+// `parent` of a bundle's history is the history of its GitRepo.
+
 const bundleHistoryCache = new WeakMap<RolloutHistory, readonly RolloutHistory[]>();
 
 /** The histories of a GitRepo's several bundles on one target. A GitRepo that has ended has none: it is one row again. */
@@ -121,16 +125,21 @@ function getBundleLiveStatus(history: RolloutHistory, stage: HistoryStage): Live
   const base = { unseenSinceMs, present: present && present.ready === present.total ? { ready: total, total } : undefined };
   if (current.state !== "deployed") return { ...base, problem };
   if (unreadyCause !== undefined) return { unseenSinceMs, state: "unready", problem: unreadyCause };
-  const isContradictedByFleet = problem !== undefined && (state === "behind" || state === "unready");
-  if (isContradictedByFleet && !hasUnhealthyBundle(parent)) return { ...base, state: "behind", problem };
-  const text = `${parent.gitRepo} failed at ${shortenSha(parent.current.commit)}: ${parent.current.cause}`;
-  const failure = { problem: text, isProblemOfParent: true } as const;
+  // This bundle's history shows no problem. What remains is whether a problem of the GitRepo may concern it anyway.
+  const failure = {
+    problem: `${parent.gitRepo} failed at ${shortenSha(parent.current.commit)}: ${parent.current.cause}`,
+    isProblemOfParent: true,
+  } as const;
+  // Fleet's Job has failed without writing this Bundle, so the bundle still runs an older commit.
   if (state === "failed" && history.isSkipped === true) return { ...base, state: "behind", ...failure };
+  const hasGitRepoProblem = state === "failed" || state === "unready" || (state === "behind" && problem !== undefined);
+  // The GitRepo has no such problem, or the history of another bundle explains it.
+  if (!hasGitRepoProblem || hasUnhealthyBundle(parent)) return { ...base, problem };
   // No bundle's history has the error of a Job that has written no Bundle, or that fails for a new folder.
-  if (state === "failed" && !hasUnhealthyBundle(parent))
-    return { ...base, ...(current.commit !== parent.current.commit && { state: "behind" }), ...failure };
-  const isUnexplained = state === "unready" && !hasUnhealthyBundle(parent);
-  return { ...base, problem: isUnexplained ? `At least one bundle of ${parent.gitRepo} is not ready` : problem };
+  if (state === "failed") return { ...base, ...(current.commit !== parent.current.commit && { state: "behind" }), ...failure };
+  // Fleet's live status contradicts the histories, either with a description of the problem or only with its counts.
+  if (problem !== undefined) return { ...base, state: "behind", problem };
+  return { ...base, problem: `At least one bundle of ${parent.gitRepo} is not ready` };
 }
 
 const unhealthyCache = new WeakMap<RolloutHistory, boolean>();

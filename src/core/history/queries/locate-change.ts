@@ -11,6 +11,9 @@ import {
   listUnfinishedRollouts,
 } from "./presence.ts";
 
+// A stage's rollouts may not list a change: it has not arrived, changed nothing there, or is older than the history. The other
+// stages can then decide. If staging shows that commit B has #12, and production runs B, then production has #12 too.
+
 export interface StagePresence extends ChangePresence {
   readonly stage: HistoryStage;
 }
@@ -32,12 +35,14 @@ function collectEvidence(stages: readonly HistoryStage[], change: HistoryChange)
   const arrivals = stages.flatMap(({ history }) => history.rollouts.findLast(createChangeFilters(history, change).adds) ?? []);
   return {
     hasArrived: arrivals.length > 0,
-    // -Infinity if the change was already running when a history began.
+    // -Infinity if the change was already running when a history began; Infinity if it has not arrived anywhere.
     firstSeenMs: Math.min(...arrivals.map((it) => (it.wasFound === true ? -Infinity : it.startedMs))),
     isPush: arrivals.some((it) => it.pushes?.some(({ commit }) => commit === change.commit)),
     // Commits that descend from the change, on stages where it does not run, for example because it was reverted.
-    laterCommits: new Set(stages.flatMap(({ history }) => (isInactiveAncestor(change, history) ? history.current.commit : []))),
-    commits: new Set(stages.flatMap(({ history }) => listCommitsContaining(change, history))),
+    commitsWithoutEffect: new Set(
+      stages.flatMap(({ history }) => (isInactiveAncestor(change, history) ? history.current.commit : [])),
+    ),
+    commitsWithChange: new Set(stages.flatMap(({ history }) => listCommitsContaining(change, history))),
   };
 }
 
@@ -73,7 +78,7 @@ function getPresenceByCommits(
 function inferFromOtherStages(
   history: RolloutHistory,
   change: HistoryChange,
-  { hasArrived, firstSeenMs, isPush, commits, laterCommits }: ChangeEvidence,
+  { hasArrived, firstSeenMs, isPush, commitsWithChange, commitsWithoutEffect }: ChangeEvidence,
 ): ChangePresence {
   const { knownSinceMs, rollouts } = history;
   const ended = getEndedPresence(history);
@@ -81,18 +86,18 @@ function inferFromOtherStages(
   // Only a history that began before the change first reached any stage would have recorded the change's arrival.
   const coversArrival = hasArrived && rollouts.length > 0 && knownSinceMs <= firstSeenMs;
   const since = rollouts.filter((it) => (it.deployedMs ?? -Infinity) >= firstSeenMs);
-  // Any later rollout may have brought a commit, unless it is a push and the rollout lists its pushes.
+  // Rollouts list pull requests, and pushes if they have `pushes`. Any other commit may have come with any rollout.
   const wouldList = (it: PastRollout) => change.number !== undefined || (isPush && it.pushes !== undefined);
   const incomplete = since.findLast((it) => it.wasFound || it.mayLackPullRequests || !wouldList(it));
   const copy = since.findLast((it) => mentionsChange(it, change));
   // If no rollout can have brought the change, and the running commit has it anyway, then it changed nothing on this stage.
   const wasNeverRolledOut = coversArrival && incomplete === undefined && !copy;
-  const byCommit = getPresenceByCommits(history, commits, wasNeverRolledOut ? "unchanged" : "runs");
+  const byCommit = getPresenceByCommits(history, commitsWithChange, wasNeverRolledOut ? "unchanged" : "runs");
   if (byCommit !== null) return byCommit;
   if (!coversArrival) return { state: "unknown", unknownReason: "beforeHistory" };
   if (copy !== undefined) return { state: "unknown", unknownReason: "mayBeCopied", rollout: copy };
   if (incomplete !== undefined) return { state: "unknown", unknownReason: "incompleteRollout", rollout: incomplete };
-  return { state: laterCommits.has(history.running?.commit ?? "") ? "unchanged" : "notYet" };
+  return { state: commitsWithoutEffect.has(history.running?.commit ?? "") ? "unchanged" : "notYet" };
 }
 
 /** True if a change that does not run on the stage is still an ancestor of its commit. */

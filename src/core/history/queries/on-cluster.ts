@@ -4,6 +4,7 @@ import type { HistoryCluster, RolloutHistory, RunningCommit } from "../rollout-h
 import {
   type HistoryApp,
   type StageOnCluster,
+  type StageState,
   type HistoryStage,
   getSourceKey,
   hasHistoryEnded,
@@ -45,14 +46,9 @@ export function getClusterContents(
       { namespace, clusters: [cluster] },
       { fleet: counts.get(getSourceKey(history)), hasAllClusters: false },
     );
-    // Fleet does not report which bundle keeps a cluster from being ready.
+    // Fleet does not report which bundle keeps a cluster from being ready, so that count is unknown for one bundle of several.
     const present = history.parent !== undefined && counted?.ready === 0 ? undefined : counted;
-    const { state: stageState } = stage.inFleet ?? stage;
-    const isReady = present === undefined ? stageState === "deployed" : present.ready === 1;
-    const followsStage = current.state !== "deployed" || stageState === "behind";
-    const readiness = isReady ? "deployed" : "unready";
-    const clusterState = cluster.isBehind ? "waiting" : readiness;
-    const state = followsStage ? stageState : clusterState;
+    const state = getStateOnCluster(stage, cluster, present);
     const offlineClusters = stage.offlineClusters?.filter((it) => it.name === cluster.name);
     return [
       applyOfflineClusters(
@@ -63,6 +59,18 @@ export function getClusterContents(
   };
   const apps = all.flatMap((app) => restrictToStages(app, app.stages.flatMap(restrictToCluster)));
   return { apps: sortAppsBySeverity(apps), unlistedCount };
+}
+
+/** A stage's state on one of its clusters. `present` is Fleet's live count of that cluster alone, if it is known. */
+function getStateOnCluster(stage: HistoryStage, cluster: HistoryCluster, present: HistoryStage["present"]): StageState {
+  // `inFleet` is the state before offline clusters were considered. The caller does that again for this cluster alone.
+  const { state: stageState } = stage.inFleet ?? stage;
+  // A rollout, a failure, or a problem that Fleet does not locate ("behind") applies to every cluster.
+  if (stage.history.current.state !== "deployed" || stageState === "behind") return stageState;
+  // The stage was deployed without this cluster, as when it was offline.
+  if (cluster.isBehind) return "waiting";
+  const isReady = present === undefined ? stageState === "deployed" : present.ready === 1;
+  return isReady ? "deployed" : "unready";
 }
 
 function describeOnCluster(

@@ -5,6 +5,10 @@ import { type HistoryChange, pullRequestToChange } from "./change.ts";
 import { expandBundleHistory } from "../bundle-history.ts";
 import type { UnconfirmedReason } from "../../pull-requests/unconfirmed.ts";
 
+// Answers "where is #12?" for one stage, from the pull requests and pushes that each of its rollouts adds and removes. If a
+// deployed rollout added #12 and no later one removed it, it runs. Rollouts are newest first, so `slice(0, index)` gives the
+// later ones, and `findLast` the oldest match.
+
 /**
  * What became of a change on one stage.
  * - runs: it is on every cluster. "degraded" is the same on a stage that has failed since.
@@ -68,8 +72,10 @@ export function getChangePresence(history: RolloutHistory, change: HistoryChange
   const ended = getEndedPresence(history);
   const settled = getSettledPresence(history, change, filters);
   const hasRun = settled?.state === "runs" || settled?.state === "ran";
+  // A retired history was replaced by one for each stage, and still shows what ran before that.
   if (ended !== null) return history.isRetired === true && hasRun ? { ...settled, state: "ran" } : ended;
   const unfinished = listUnfinishedRollouts(history);
+  // A deployed rollout has brought the change. Since then, its removal may have begun, or its lines may have been edited.
   if (hasRun) {
     const arrival = { addedBy: settled.rollout ?? lastListing, change, history };
     const leaving = unfinished.find((it) => filters.findRemoval(it) !== undefined || rollsBack(it, arrival));
@@ -101,6 +107,7 @@ export function getEndedPresence({ current, deletedMs, rollouts }: RolloutHistor
   return { state: "removed", sinceMs: deletedMs ?? current.sinceMs, rollout: rollouts.slice(0, 1).find(removesApp) };
 }
 
+/** True if the rollout itself removed the app from the target, as opposed to a later deletion of the GitRepo. */
 function removesApp({ deployedMs, removedMs }: PastRollout): boolean {
   return removedMs !== undefined && removedMs === deployedMs;
 }
@@ -167,9 +174,7 @@ function getSettledPresence(
     rollout.pushes?.some((it) => it.commit === change.commit) === true && later.every((it) => it.pushes !== undefined);
   const isUnlistedCommit = change.number === undefined && !isTrackedPush;
   const rollback = later.findLast((it) => rollsBack(it, { addedBy: rollout, change, history }));
-  // After a rollback, a newer commit usually has the change again. Only a complete list of pull requests shows that it does not.
-  const since = rollback === undefined ? later : later.slice(0, later.indexOf(rollback));
-  const incomplete = since.findLast((it) => (isUnlistedCommit ? rollback !== undefined : it.mayLackPullRequests === true));
+  const incomplete = findIncompleteRollout(later, { rollback, isUnlistedCommit });
   if (incomplete !== undefined) return { state: "unknown", unknownReason: "incompleteRollout", rollout: incomplete };
   const removal = findRemoval(rollout);
   if (removal !== undefined)
@@ -181,6 +186,19 @@ function getSettledPresence(
   const first = isUnlistedCommit ? rollout : (findFirstOfRun(deployed.slice(index + 1), { adds, findRemoval }) ?? rollout);
   const sinceMs = first.wasFound === true ? undefined : first.deployedMs;
   return { state: isUnlistedCommit && later.length > 0 ? "ran" : "runs", sinceMs, rollout: first };
+}
+
+/** The oldest of the `later` deployed rollouts that may have removed the change, or brought it back, without listing it. */
+function findIncompleteRollout(
+  later: readonly PastRollout[],
+  { rollback, isUnlistedCommit }: { readonly rollback: PastRollout | undefined; readonly isUnlistedCommit: boolean },
+): PastRollout | undefined {
+  const hasIncompleteLists = (it: PastRollout) => it.mayLackPullRequests === true;
+  // The lists never name an unlisted commit, so it does not matter whether they are complete.
+  if (rollback === undefined) return isUnlistedCommit ? undefined : later.findLast(hasIncompleteLists);
+  // After a rollback, a newer commit usually has the change again. Only a complete list that would name it shows otherwise.
+  const afterRollback = later.slice(0, later.indexOf(rollback));
+  return isUnlistedCommit ? afterRollback.at(-1) : afterRollback.findLast(hasIncompleteLists);
 }
 
 /** The oldest rollout since which the change has run without a break. A rollback to its own commit lists a change again. */

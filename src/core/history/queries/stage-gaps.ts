@@ -9,6 +9,10 @@ import { type PresenceState, isRolloutDeployed, getChangePresence, listUnfinishe
 import { isSameArtifact, isNewerVersion } from "./version-order.ts";
 import { locateChangeInStages } from "./locate-change.ts";
 
+// Computes what waits for promotion: "staging runs #12 and #14, which production does not". Two stages that read the same folders
+// of one repository are compared by their commits, and any others by their image and chart versions. In this file, `from` is the
+// earlier stage, and `to` the later one.
+
 /** What one stage runs, and the next one does not. */
 export interface StageGap {
   readonly from: HistoryStage;
@@ -47,14 +51,15 @@ const uncertainStates: ReadonlySet<PresenceState | undefined> = new Set(["unknow
 export function listStageGaps({ stages }: HistoryApp): readonly StageGap[] {
   const withNamedTargets = new Set(stages.filter((it) => it.history.target !== "").map((it) => getSourceKey(it.history)));
   const live = stages.filter(({ history: it }) => it.current.state !== "removed");
-  const steps = live.filter(({ history }) => history.target !== "" || !withNamedTargets.has(getSourceKey(history)));
-  // A stage is compared with the last stage of the step before it: prod-eu and prod-us both with staging.
-  const lastOfSteps = steps.filter((it, index) => it.step !== steps[index + 1]?.step);
-  const earlier = new Map(lastOfSteps.slice(1).map((it, index) => [it.step, lastOfSteps[index]]));
-  return steps.slice(1).map((to, index) => {
-    const previous = steps[index] as HistoryStage;
+  const ordered = live.filter(({ history }) => history.target !== "" || !withNamedTargets.has(getSourceKey(history)));
+  // Stages with the same `step` get a change in parallel. Each is compared with the last stage of the step before it: prod-eu and
+  // prod-us both with staging.
+  const lastOfSteps = ordered.filter((it, index) => it.step !== ordered[index + 1]?.step);
+  const lastBeforeStep = new Map(lastOfSteps.slice(1).map((it, index) => [it.step, lastOfSteps[index]]));
+  return ordered.slice(1).map((to, index) => {
+    const previous = ordered[index] as HistoryStage;
     // The targets of one GitRepo share a step, but a change reaches them in order.
-    const from = isSameMember(previous.history, to.history) ? previous : (earlier.get(to.step) ?? previous);
+    const from = isSameMember(previous.history, to.history) ? previous : (lastBeforeStep.get(to.step) ?? previous);
     return sharesCommits(from.history, to.history) ? addVersionGap(compareByCommits(from, to)) : compareByVersions(from, to);
   });
 }
@@ -96,19 +101,35 @@ function sharesCommits(one: RolloutHistory, other: RolloutHistory): boolean {
 function compareByVersions(from: HistoryStage, to: HistoryStage): StageGap {
   const { versions, differs, areAllKnown, areAllOrdered } = compareVersions(from, to);
   // An empty list would claim that both stages run the same versions. So the list is absent if the later stage is ahead.
-  const listed = versions.length === 0 && differs && areAllKnown ? {} : { versions };
-  return { from, to, changes: [], ...listed, isComplete: areAllKnown && areAllOrdered };
+  const isLaterStageAhead = versions.length === 0 && differs && areAllKnown;
+  return { from, to, changes: [], ...(!isLaterStageAhead && { versions }), isComplete: areAllKnown && areAllOrdered };
+}
+
+interface VersionComparison {
+  /** The versions of the earlier stage that are newer than what the later stage runs. */
+  readonly versions: readonly MissingVersion[];
+  /** True if any version differs, in either direction. */
+  readonly differs: boolean;
+  /** False if the stages may differ in a version that their histories do not list. */
+  readonly areAllKnown: boolean;
+  /** False if two versions differ, and it is not known which is newer. */
+  readonly areAllOrdered: boolean;
 }
 
 /** Compares the running versions. An image or chart that only one stage lists is skipped, because the lists may be incomplete. */
-function compareVersions(from: HistoryStage, to: HistoryStage, isIncluded: (version: Version) => boolean = () => true) {
+function compareVersions(
+  from: HistoryStage,
+  to: HistoryStage,
+  isIncluded: (version: Version) => boolean = () => true,
+): VersionComparison {
   const fromVersions = from.history.running?.versions ?? [];
   const toVersions = to.history.running?.versions ?? [];
   const compared = fromVersions.filter(isIncluded).map((version) => ({
     version,
     instead: [...new Set(toVersions.filter((it) => isSameArtifact(it, version)).map((it) => it.version))],
   }));
-  // A revert may reach the later stage first. The later stage then runs what the earlier stage is about to run.
+  // A revert may reach the later stage first: staging still runs 2.0 and deploys the revert to 1.9, which production already
+  // runs. Then 2.0 is not missing in production.
   const { current } = from.history;
   const pendingVersions = current.commit === to.history.running?.commit ? (current.versions ?? []) : [];
   const isBeingReverted = (version: Version, instead: readonly string[]) =>
@@ -121,7 +142,7 @@ function compareVersions(from: HistoryStage, to: HistoryStage, isIncluded: (vers
   const orders = differing.map(({ version, instead }) =>
     instead.map((it) => isNewerVersion(version, it, [from.history, to.history])),
   );
-  // Equal chart versions can hide different image tags in Helm values, so a chart's version alone may not prove equality.
+  // Equal chart versions can hide different image tags in Helm values. So an image must be listed, or for a HelmOp its chart.
   const decisiveKind = getHelmOpName(from.history.gitRepo) === null ? "image" : "chart";
   const fromDigest = getDeployedDigest(from);
   const hasSameContent = fromDigest !== undefined && fromDigest === getDeployedDigest(to);
@@ -160,6 +181,7 @@ function compareByCommits(from: HistoryStage, to: HistoryStage): StageGap {
   });
   const hasCompleteLists = (it: PastRollout) =>
     it.mayLackPullRequests !== true && (it.pushes !== undefined || it.wasFound === true);
+  // The result relies on the lists of the unseen rollouts. For all other rollouts, `isAwaited` has read the later stage's lists.
   const relevant = [...unseen, ...(unseen.length < newer.length ? listUnfinishedRollouts(to.history) : [])];
   const isComplete = evaluated.every((it) => it.isCertain) && relevant.every(hasCompleteLists);
   return { from, to, changes: evaluated.filter((it) => it.isCertain).map((it) => it.change), isComplete };

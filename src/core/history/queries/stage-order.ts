@@ -29,10 +29,11 @@ export function sortByStageOrder<Member extends AppSource & { readonly hasGate: 
     .sort((one, other) => one.rank - other.rank || Number(other.member.hasGate) - Number(one.member.hasGate));
   const sorted = guessed.filter((it) => it.order === undefined);
   const labelled = guessed.filter((it) => it.order !== undefined).sort((one, other) => (one.order ?? 0) - (other.order ?? 0));
+  // Each GitRepo with the label `stage-order` is inserted among those without it, always after the one inserted before.
   let nextIndex = 0;
   for (const it of labelled) {
-    // If some stages do not have the label `stage-order`, a small value is a position among all stages. A large value, such as
-    // 20, only orders the stages that have the label.
+    // Of three stages, the one with the value 2 is second. A value such as 20 cannot be an index, so the stage goes where the
+    // rank of its name puts it.
     const later = sorted.findIndex((other) => other.order === undefined && other.rank > it.rank);
     const { order = 0 } = it;
     const indexByRank = later === -1 ? sorted.length : later;
@@ -41,6 +42,7 @@ export function sortByStageOrder<Member extends AppSource & { readonly hasGate: 
     sorted.splice(nextIndex, 0, it);
     nextIndex += 1;
   }
+  // A step is only compared for equality: GitRepos share it if they have the same label, or else the same rank and `hasGate`.
   return sorted.map(({ member, rank, order }) => ({ member, step: String(order ?? `${rank} ${member.hasGate}`) }));
 }
 

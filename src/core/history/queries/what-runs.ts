@@ -24,7 +24,8 @@ const pendingStates: ReadonlySet<CurrentState> = new Set(["deploying", "waiting"
 export function findWhatRuns(appName: string, stage: HistoryStage): { runs: RunningCommit | undefined; pending?: PendingChange } {
   const { current, running } = stage.history;
   const runs = stage.onCluster === undefined ? running : stage.onCluster.runs;
-  // An app stays "degraded" if a change comes behind a failed Job, and then fails too.
+  // "degraded" normally means that the current commit has run. Other versions than the running ones show that it has not, as when
+  // a change arrives behind a failed Job and then fails too.
   const hasNotRun = current.state === "degraded" && !isSameValue(current.versions, running?.versions);
   if (!(pendingStates.has(current.state) || hasNotRun) || runs?.commit === current.commit) return { runs };
   const [deployed, version] = [runs, current].map(
@@ -33,13 +34,16 @@ export function findWhatRuns(appName: string, stage: HistoryStage): { runs: Runn
   if (deployed === undefined) return { runs, pending: { version } };
   if (version && formatHistoryAppVersion(deployed) === formatHistoryAppVersion(version)) return { runs, pending: { deployed } };
   if (current.state === "deploying" || isRejected(stage)) return { runs, pending: { deployed, version } };
-  const { ready, total } = current.clusters;
-  const suffix = total > 1 && stage.onCluster === undefined ? " on every cluster" : "";
-  const caveat =
-    ready > 0 && stage.onCluster === undefined
-      ? `${version ? formatHistoryAppVersion(version) : "The change"} is ready on ${ready} of ${total} clusters`
-      : `${formatHistoryAppVersion(deployed)} may no longer be running${suffix}`;
-  return { runs, pending: { deployed, version, caveat } };
+  return { runs, pending: { deployed, version, caveat: describeCaveat(stage, deployed, version) } };
+}
+
+/** A change that is stuck or has failed may still have replaced the `deployed` version on some clusters. */
+function describeCaveat({ history, onCluster }: HistoryStage, deployed: AppVersion, version: AppVersion | undefined): string {
+  const { ready, total } = history.current.clusters;
+  const isWholeStage = onCluster === undefined;
+  if (isWholeStage && ready > 0)
+    return `${version ? formatHistoryAppVersion(version) : "The change"} is ready on ${ready} of ${total} clusters`;
+  return `${formatHistoryAppVersion(deployed)} may no longer be running${isWholeStage && total > 1 ? " on every cluster" : ""}`;
 }
 
 /**

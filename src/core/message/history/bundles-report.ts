@@ -20,8 +20,10 @@ export interface BundlesReport {
   readonly isSettled: boolean;
   /** True if clusters use different files of a bundle, so that new ids do not prove a change. */
   readonly hasVariants: boolean;
+  /** The content of all bundles together. */
   readonly whole: DesiredContent;
   readonly bundles: readonly BundleReport[];
+  /** The names of the bundles that Fleet is still removing from the target. */
   readonly leaving: ReadonlySet<string>;
   /** The landings that are open or have a new state, oldest first. A push has the number 0. */
   readonly landings: readonly (PullRequest &

@@ -45,7 +45,7 @@ export interface HistoryData extends HistoryLandings {
   readonly gate?: GateTime | undefined;
   /** The target's clusters. They are not stored with a queued message, because they would fill its Delivery. */
   readonly clusters?: readonly HistoryCluster[] | undefined;
-  /** Set by the history itself, if the commit has other files than at its last outcome. */
+  /** Begins a rollout even under the same commit. Only core/history sets it: for changed files, and for a removed bundle. */
   readonly isOtherContent?: true;
   readonly bundles?: BundlesReport | undefined;
   /** A hash of the failures, which changes with their clusters and causes. Absent if nothing fails. Never stored. */
