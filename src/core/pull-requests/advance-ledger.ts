@@ -15,6 +15,10 @@ import {
 import { type Ledger, isEntryOpen } from "./ledger.ts";
 import { dropTraceHashes, markTraceUnknown } from "./trace.ts";
 
+// Runs when Fleet moves to another commit. If Fleet moves from the merge of #5 back to the merge of #3, then #4 and #5 are
+// "lost": their entries are marked as absent, and their diffs are applied in reverse to the traces of the older entries. If it
+// moves on to the merge of #6 instead, #6 is "gained": its diff is applied to all traces, and it gets an entry.
+
 export interface LedgerMove extends LandingsDelta {
   readonly to: TargetSnapshot;
 }
@@ -37,10 +41,10 @@ export function advanceLedger(ledger: Ledger, move: LedgerMove, context: LedgerM
 
 /** Sets `lastPresentIn` for each landing that the new commit does not contain. */
 function markLostLandingsAbsent(editor: LedgerEditor, lost: readonly Landing[]): void {
-  // A commit that is part of its carrier has no entry of its own.
+  // A promotion or a backport carries landings from another branch. A carried commit without a pull request has no entry.
   const landings = flattenLandings(lost).filter((it) => it.isPartOfCarrier !== true);
-  // A landing that is older than the ledger has no entry, and only its files can show whether it changed this target. Shared
-  // files count only if no landing has files in the GitRepo's own folders.
+  // A landing that is older than the ledger has no entry yet. It gets one if it has files in the GitRepo's folders ("inside"). If
+  // no lost landing has such files, those with files that any app may share ("unclear") get one instead.
   const hasOwnFiles = landings.some((it) => locateLanding(it, editor.locate) === "inside");
   const relevantLocation = hasOwnFiles ? "inside" : "unclear";
   for (const landing of landings) {
@@ -50,21 +54,21 @@ function markLostLandingsAbsent(editor: LedgerEditor, lost: readonly Landing[]):
   }
 }
 
-/** The entry of a landing that ran before the ledger began. Its success was never reported, and is not reported now. */
+/** The entry of a landing that ran before the ledger began. It exists so that the landing's rollback can be reported. */
 function createPreexistingEntry(editor: LedgerEditor, landing: Landing): Entry {
-  return {
-    // As with a carried landing, the line numbers of this old diff do not refer to Fleet's commit.
-    ...createOpenEntry(editor, landing, { isCarried: true }),
-    impact: "own",
-    introducedBy: "",
-    firstSuccess: { version: 0, ms: 0 },
-    state: { ...editor.to, status: "deployed" },
-    version: 0,
-    isFilteredOut: true,
-  };
+  // The line numbers of this old diff do not refer to Fleet's commit. `isCarried` has the trace store them as not exact.
+  const entry = createOpenEntry(editor, landing, { isCarried: true });
+  // Neither the commit with which Fleet deployed the landing, nor the time, is known.
+  const unknownArrival = { introducedBy: "", firstSuccess: { version: 0, ms: 0 } };
+  // Only a version above the acknowledged one is sent, so 0 never is. `isFilteredOut` hides its row in comments.
+  const neverReported = { version: 0, isFilteredOut: true } as const;
+  return { ...entry, impact: "own", ...unknownArrival, state: { ...editor.to, status: "deployed" }, ...neverReported };
 }
 
-/** Takes the traces back to the commit on which the gained landings are based. See `LandingsDelta.between`. */
+/**
+ * Takes the traces to the commit on which the gained landings are based, by reversing the lost diffs, newest first. If the lost
+ * landings are based on another commit, `between` is the move from that base to this one, and its diffs are applied too.
+ */
 function rollBackDiffs(editor: LedgerEditor, { lost, between }: LandingsDelta): void {
   const name = `the rollback to ${editor.to.commit.slice(0, 7)}`;
   const apply = (landing: Landing, direction: 1 | -1) =>
@@ -76,8 +80,8 @@ function rollBackDiffs(editor: LedgerEditor, { lost, between }: LandingsDelta): 
 }
 
 /**
- * The line counts are not enough here: a landing that removed a line looks "whole" again if the landing that added the line is
- * rolled back too. Only an arriving landing can restore an absent entry.
+ * Marks the entries that this move has lost as "undone". The line counts are not enough: if #4 adds a line and #5 removes it, the
+ * line is still gone after a rollback of both, so #5 would look "whole".
  */
 function markAbsentEntriesUndone(editor: LedgerEditor): void {
   for (const entry of editor.entries.values())

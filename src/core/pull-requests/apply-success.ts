@@ -19,12 +19,15 @@ import { markTraceUnknown } from "./trace.ts";
 import { type StatusUpdate, createTargetSnapshot, setEntryState, withAllClustersReady } from "./transitions.ts";
 import { mayHaveBeenDisabled } from "./unhealthy-bundles.ts";
 
+// Runs when the target, or some of its bundles, is healthy with a commit. Each entry that waits for an outcome then gets one: for
+// example, "deployed" if all its lines are in that commit, or "rolledBack" if the commit no longer contains its landing.
+
 export interface SuccessSnapshot extends TargetSnapshot {
   /**
-   * How Fleet moved from `commit` to the successful commit. Returns undefined if Fleet has since replaced the successful commit,
-   * and the rollback is then not reported.
+   * How Fleet moved from `earlierCommit` to the commit of this success. Returns undefined if Fleet has moved on again since, and
+   * the rollback is then not reported.
    */
-  readonly getRollbackFrom: (commit: string) => RollbackInfo | undefined;
+  readonly getRollbackFrom: (earlierCommit: string) => RollbackInfo | undefined;
   /** Absent if Fleet has moved on to another commit since. */
   readonly targetBundles?: TargetBundles | undefined;
   /** Set if each entry is evaluated by its own bundles, and not by the whole GitRepo. */
@@ -40,7 +43,10 @@ interface SuccessContext extends RunningContext {
   readonly snapshot: TargetSnapshot;
 }
 
-/** Sets the entries' states once every cluster runs the ledger's commit, or once some bundles do (`hasSettled`). */
+/**
+ * Sets the entries' states once every cluster runs the ledger's commit, or once some bundles do (`hasSettled`). `numberPrefix` is
+ * the "#" in a name such as "#14", which differs between git hosts.
+ */
 export function applySuccess(before: Ledger, success: SuccessSnapshot, numberPrefix: string): Ledger {
   const { commit, ms, ready, total, offline, targetBundles, hasSettled } = success;
   const snapshot = { commit, ms, ready, total, ...(offline && { offline }) };
@@ -48,7 +54,9 @@ export function applySuccess(before: Ledger, success: SuccessSnapshot, numberPre
   const isDue = (entry: Entry) => hasSettled?.(entry) !== false;
 
   const reopened = applyRevertsAndReturns(before, snapshot, isDue);
-  const ledger = mapEntries(reopened, (it) => (targetBundles && isDue(it) ? markIfUnconfirmable(it, before, targetBundles) : it));
+  const ledger = mapEntries(reopened, (it) =>
+    targetBundles && isDue(it) ? markIfUnconfirmable(it, reopened, targetBundles) : it,
+  );
 
   const arriving = ledger.entries.filter((it) => isEntryOpen(it.state) && it.impact === "own" && !isEntryAbsent(it));
   const context = { success, snapshot, entries: ledger.entries, arriving, numberPrefix };
@@ -69,6 +77,7 @@ function applySuccessToEntry(entry: Entry, context: SuccessContext, version: num
   const status = chooseStatus(entry, context);
   if (status === undefined) return entry;
   const firstSuccess = isEntrySuccessful(status) ? (entry.firstSuccess ?? { version, ms: context.snapshot.ms }) : undefined;
+  // `status` can be the entry's previous state, whose offline clusters must not remain if the new snapshot has none.
   const state = { ...status, offline: undefined, ...getEntrySnapshot(entry, context) };
   return setEntryState({ ...entry, firstSuccess }, state, version);
 }
@@ -83,11 +92,12 @@ function chooseStatus(entry: Entry, context: SuccessContext): StatusUpdate | und
   if (lastPresentIn !== undefined)
     return state.status === "rolledBack" ? undefined : getRolledBackStatus(state, success.getRollbackFrom(lastPresentIn));
 
+  // An entry that is back after a rollback is open again, unless later landings have overwritten its lines. Both need an outcome.
   const awaitsOutcome = isEntryOpen(state) || hasReturnedOverwritten(entry);
   if (hasChangedNothing(entry, success)) return awaitsOutcome ? { status: "unchanged" } : undefined;
   if (awaitsOutcome) return { ...getRunningStatus(entry, context), otherFailingApps: success.getOtherFailingApps?.(entry) };
 
-  // The same status is reported again with new cluster counts.
+  // The entry has its outcome. If that success excluded a cluster which is back now, it is reported again with the new counts.
   const hasNewCounts = isIncompleteSuccess(state) && hasClusterReturned(state, getEntrySnapshot(entry, context));
   return hasNewCounts ? state : undefined;
 }
@@ -107,6 +117,7 @@ function getRolledBackStatus(
   return rollback && { status: "rolledBack", hasFailed, rollback, wasDeployed: status === "deployed" || wasDeployed };
 }
 
+/** True if the landing had no effect on the target. One that was undone before it ran has none either, but is not "unchanged". */
 function hasChangedNothing(entry: Entry, { isByBundle = false }: SuccessSnapshot): boolean {
   if (isEntryUndone(entry)) return false;
   return entry.impact !== "own" || (isByBundle && changesNoBundle(entry));
@@ -117,7 +128,8 @@ function getEntrySnapshot(entry: Entry, { success: { isByBundle, targetBundles }
   const bundles = getEntryBundles(entry);
   if (isByBundle !== true || bundles === undefined || targetBundles === undefined) return snapshot;
   const counts = targetBundles.countClusters(bundles, entry.places);
-  // The counts refer to Fleet's commit, which has not reached the clusters because its Job failed.
+  // The Job of Fleet's commit has failed, so the counts for that commit do not show the clusters as ready. But they all run this
+  // bundle as an earlier Job wrote it, and are healthy, which is what the entry's success is about.
   if (bundles.some((it) => targetBundles.byName.get(it)?.isHealthyAfterJobFailure))
     return withAllClustersReady(createTargetSnapshot(counts, snapshot));
   // A removed app has no clusters to count, and the problems of other apps must not count against its removal.

@@ -6,11 +6,17 @@ import { type FileLocation, anyFolder, isLocationRuledOut, mayAffectGitRepo, pic
 import type { Entry } from "./entry.ts";
 import { filterOrAll } from "./ledger.ts";
 import { type StageNames, isForAllStages, inferStageOfFiles } from "./stage-files.ts";
-import { toClusterSelection, selectChangedClusters, listTouchedClusters } from "../verdict/bundles/cluster-selection.ts";
+import {
+  type EquivalentClusters,
+  toClusterSelection,
+  selectChangedClusters,
+  listTouchedClusters,
+} from "../verdict/bundles/cluster-selection.ts";
 import { getClusterFacts } from "../verdict/bundles/parts.ts";
 import { type ClusterSelection, getClusterStageName } from "../verdict/stage.ts";
 
-// Attributes the change of one bundle to landings. If the files of some landings explain the change, the others are excluded.
+// Attributes the change of one bundle to landings. If the files of some landings explain the change, the others are excluded: if
+// #7 edits `shop/values-dev.yaml` and #8 edits `shop/values-prod.yaml`, the change on the prod clusters belongs to #8 alone.
 
 /** A landing that arrived together with the change, and the location of its files relative to this bundle. */
 export interface AttributionCandidate {
@@ -44,6 +50,7 @@ export interface ClusterAttribution {
  */
 export function attributeBundleChange(changed: ChangedBundle, candidates: readonly AttributionCandidate[]): ClusterAttribution {
   const { bundle, before } = changed;
+  // The changed parts, each as its list of clusters. They need not be told apart if there is only one landing.
   const touched = bundle === undefined || candidates.length < 2 ? [] : listTouchedClusters(before, bundle);
   if (bundle === undefined || touched.length === 0)
     return {
@@ -52,15 +59,12 @@ export function attributeBundleChange(changed: ChangedBundle, candidates: readon
     };
   const perPart = touched.map((clusters) => {
     const [cluster] = clusters;
-    const own = getClusterStageName(cluster.stage);
-    const others = bundle.facts.stages?.filter((it) => it !== own) ?? [];
-    const names = { own: clusters.map((it) => it.name), all: bundle.clusters().map((it) => it.name) };
-    const stages = { ...(own === cluster.stage.name ? { own, others } : changed.stages), clusters: names };
-    const sides = {
+    const stages = getPartStages(clusters, bundle, changed.stages);
+    const partFacts = {
       before: before && getClusterFacts(before, cluster),
       bundle: { ...bundle, facts: getClusterFacts(bundle.facts, cluster) },
     };
-    return { clusters, found: attributeByFiles({ ...changed, ...sides, stages }, candidates) };
+    return { clusters, found: attributeByFiles({ ...changed, ...partFacts, stages }, candidates) };
   });
   // A landing is "certain" only if it is so in each of its parts, so "possible" comes last and wins in the map.
   const all = perPart.flatMap((it) => [...it.found]);
@@ -74,6 +78,16 @@ export function attributeBundleChange(changed: ChangedBundle, candidates: readon
         bundle,
       ),
   };
+}
+
+/** The stage and cluster names against which file names are matched for one part. */
+function getPartStages(clusters: EquivalentClusters, bundle: TargetBundle, fallback: StageNames): StageNames {
+  const [{ stage }] = clusters;
+  const own = getClusterStageName(stage);
+  const others = bundle.facts.stages?.filter((it) => it !== own) ?? [];
+  const names = { own: clusters.map((it) => it.name), all: bundle.clusters().map((it) => it.name) };
+  const hasOwnStage = own === stage.name;
+  return { ...(hasOwnStage ? { own, others } : fallback), clusters: names };
 }
 
 /**

@@ -105,7 +105,9 @@ function computePartTags(part: PartWithOptions, context: TagContext): readonly V
   const same = previous?.parts?.find((it) => it.tags.length > 0 && hasOptions(it));
   if (same !== undefined) return same.tags;
   if (edits === undefined) return previous?.tags ?? [];
+  // All clusters were in one part before, so the edits apply to the tags of the whole bundle.
   if (previous?.parts === undefined) return applyTagEdits(previous, part, { ...context, edits });
+  // Otherwise they apply to the tags of the parts that this part's clusters were in before.
   const { parts } = bundle.values ?? {};
   const clusters = (bundle.clusters?.() ?? []).filter((it) => parts === undefined || findClusterPart(parts, it) === part);
   const previousParts = [...new Set(clusters.map((it) => findClusterPart(previous.parts, it)))];
@@ -134,6 +136,8 @@ function applyTagEdits(
     edits.removed.some((it) => it.version === tag.version) || edits.added.some((it) => it.name === tag.name && it.name !== "");
   const untouched = isOverride ? [] : tags.filter((it) => !isTouched(it));
   if (unchangedCount > 0) return untouched;
+  // An added tag applies to this part if it is the only edit that can have changed the options, if it is in the bundle's
+  // fleet.yaml and all clusters share those values, or if its file is named after the part's stage.
   const isOnlyEdit =
     previous !== undefined && edits.others === "none" && normalizeVersions(edits.added.map(stripLocation)).length === 1;
   const location = { gitRepo, bundle: bundle.facts.name, stage: part.stage ?? context.stage };

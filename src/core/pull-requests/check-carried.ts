@@ -6,7 +6,8 @@ import { getEntryId } from "./ledger.ts";
 import { listTracedLines, markTraceUnknown } from "./trace.ts";
 
 // A carrier, such as a promotion or a backport, brings landings from another branch. Their diffs were made on that branch, so
-// each counts only as far as its lines are in the carrier's own diff.
+// each counts only as far as its lines are in the carrier's own diff. If the backport #9 lists #3, but a conflict was resolved by
+// dropping one of the lines of #3, then #3 becomes unknown. If #9 has none of its lines, #3 has not arrived.
 
 export interface CarrierDiff {
   readonly diff: HashedDiff;
@@ -22,7 +23,8 @@ export function checkCarriedLanding(editor: LedgerEditor, carried: Landing, { di
   if (entry === undefined || entry.state.status === "deployed") return;
   const lines = listTracedLines(entry);
   const hasEqualCounts = lines.every(({ key }) => !rest.lines.has(key));
-  // A carried push has its carrier's name, so only the lines show that the push undid the entry, and not the carrier itself.
+  // The carried landings explain all the entry's lines, so one of them has undone it, and the carrier itself has not. `changedBy`
+  // cannot show that, because a carried push has its carrier's name.
   if (hasEqualCounts && entry.content === "undone") return;
 
   const hasLineInCarrier = lines.some(({ key }) => diff.lines.has(key));

@@ -40,6 +40,7 @@ interface Target {
  */
 export function maySharePastSuccess(entry: Entry, ledger: Ledger, { rollout, stages }: Target): boolean {
   if (entry.pendingMatch === undefined || entry.impact !== "own") return true;
+  // A failed Job has kept the change from the clusters.
   if (entry.state.jobError !== undefined) return false;
   // Without earlier bundles to compare with, a later match would show no more.
   if (ledger.bundles === undefined) return true;
@@ -54,6 +55,8 @@ export function maySharePastSuccess(entry: Entry, ledger: Ledger, { rollout, sta
     const record = targetBundles?.byName.get(name)?.record;
     const isSameOnAllClusters = record !== undefined && !mayDifferByCluster(record);
     const stage = inferStageOfFiles(files, stages);
-    return stage === "own" || files.some(isForAllStages) || (files.length > 0 && stage === "any" && isSameOnAllClusters);
+    if (stage === "own" || files.some(isForAllStages)) return true;
+    // The files are named after no stage, so they are known to reach the target only if every cluster gets the same content.
+    return files.length > 0 && stage === "any" && isSameOnAllClusters;
   });
 }

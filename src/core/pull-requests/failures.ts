@@ -20,6 +20,9 @@ import { parseFailureMessage } from "../released/cause.ts";
 import { noCauseCommit } from "../verdict/empty-values.ts";
 import { unhealthyAfterSuccessMs } from "./outages.ts";
 
+// Runs while a rollout fails. If #7 breaks the shop's Pods, it is the culprit and becomes "failed". If #8 then changes the shop
+// without fixing it, #8 cannot succeed either, and becomes "heldUp" (blocked) by #7. failed-job.ts handles a failure of the Job.
+
 /**
  * True if a deployed entry may be blamed for a problem that begins now: its success is recent, and no wider outage explains it.
  */
@@ -101,7 +104,7 @@ interface BlockingFailures {
   readonly rolloutFailure: FailureSnapshot;
   /** If there are any, an entry is blocked only by the failures of its own bundles. */
   readonly bundleFailures: readonly FailureSnapshot[];
-  /** See `isPartlyApplied`. */
+  /** True if Fleet's Job wrote some Bundles of the commit before it failed (`isPartlyApplied`). */
   readonly isPartial: boolean;
 }
 
@@ -109,6 +112,7 @@ interface BlockingFailures {
 export function markEntriesBlocked(ledger: Ledger, failures: BlockingFailures, numberPrefix: string): Ledger {
   const { rolloutFailure, bundleFailures, isPartial } = failures;
   const inScope = listEntriesInScope(ledger, isPartial ? { ...rolloutFailure, onlyCommits: undefined } : rolloutFailure);
+  // A failed entry with known bundles counts as a blocker only if it failed with this commit.
   const failed = inScope.filter(
     ({ state, bundles }) => state.status === "failed" && (bundles === undefined || state.commit === rolloutFailure.commit),
   );
@@ -125,10 +129,12 @@ export function markEntriesBlocked(ledger: Ledger, failures: BlockingFailures, n
     const { commit, ms, ready, total, offline, preexistingSinceMs, hasOpenChange, bundle } = blocking;
     const failure = needsOwnFailure ? bundle?.failure && { ...bundle.failure, isDrift: undefined } : undefined;
     const blocked = { commit, ms, ready, total, offline, status: "heldUp", failure } as const;
+    // The failure is older than Fleet's commit, so no landing is named as the blocker.
     if (preexistingSinceMs !== undefined) {
       const mayBeBrokenToo = hasOpenChange && bundles === undefined;
       return setEntryState(entry, { ...blocked, hasFailed: mayBeBrokenToo || state.hasFailed }, ledger.version + 1);
     }
+    // The failure is new. It blocks only the entries that may have changed the target, and they name the failed entries.
     if (!mayHaveChanged(entry)) return entry;
     const blockers = failed.filter((it) => !isPerBundle || sharesBundle(it, entry));
     const by = listOtherEntryNames(entry, blockers, numberPrefix);
@@ -150,6 +156,7 @@ export function listEntriesInScope({ entries }: Ledger, { onlyCommits }: Failure
 export function findFailureCulprits(ledger: Ledger, snapshot: FailureSnapshot): readonly Entry[] {
   const inScope = listEntriesInScope(ledger, snapshot);
   const matched = filterByFailingBundle(inScope, snapshot);
+  // If the failure concerns only some entries, "the last change" is the last among those, and not the last of the whole target.
   const isWholeRollout = snapshot.bundle === undefined && matched.length === inScope.length;
   const lastChange = matched.findLast((it) => it.impact === "own")?.introducedBy ?? "";
   const isSuspect = createSuspectTest(isWholeRollout ? ledger : { entries: matched, lastChange }, snapshot);
@@ -194,17 +201,22 @@ function createSuspectTest(
   // The time at which the change of `cause` first ran. All changes that first ran at that time are equally suspect.
   const ranMs = entries.findLast((it) => it.introducedBy === cause && it.impact === "own")?.firstSuccess?.ms ?? -Infinity;
   const isSoonAfterSuccess = (preexistingSinceMs ?? snapshot.ms) - ranMs <= unhealthyAfterSuccessMs;
-  return (entry) => {
-    if (!mayHaveChanged(entry) || entry.outage !== undefined) return false;
-    const { state, introducedBy, firstSuccess } = entry;
-    const hasRun = isEntrySuccessful(state) || (state.status === "failed" && firstSuccess !== undefined);
+
+  const isSuspectAfterRunning = ({ state, firstSuccess }: Entry) => {
+    if (isSoonAfterSuccess && firstSuccess?.ms === ranMs) return true;
     // The entry's success proves nothing about a cluster that was offline at that time.
-    const failsOnExcludedCluster = () => failedNames.some((it) => state.offline?.names.includes(it));
-    if (hasRun) return (isSoonAfterSuccess && firstSuccess?.ms === ranMs) || failsOnExcludedCluster();
-    if (!isEntryOpen(state)) return false;
+    return failedNames.some((it) => state.offline?.names.includes(it));
+  };
+  const isSuspectWhileOpen = ({ state, introducedBy }: Entry) => {
     // If a failed Job has blocked a change for some bundles, the change reaches them with a later commit, `state.commit`.
     if (isPreexisting) return introducedBy === cause || (state.status === "open" && state.commit === cause);
     // Every open change is a suspect for a new failure, except a blocked change from an earlier commit.
     return state.status !== "heldUp" || introducedBy === commit;
+  };
+  return (entry) => {
+    const { state, firstSuccess, outage } = entry;
+    if (!mayHaveChanged(entry) || outage !== undefined) return false;
+    const hasRun = isEntrySuccessful(state) || (state.status === "failed" && firstSuccess !== undefined);
+    return hasRun ? isSuspectAfterRunning(entry) : isEntryOpen(state) && isSuspectWhileOpen(entry);
   };
 }

@@ -39,11 +39,11 @@ export interface RangeOverlap {
   /** The files in which the diff is known not to touch the change. Equal lines in these files are not counted. */
   readonly untouchedFiles: ReadonlySet<string>;
   /**
-   * True unless the diff changes a file of the change only away from the change's last known position. A file that the diff
-   * leaves alone does not make this false.
+   * A precondition for a revert: in each file that both change, the diff may touch a range. If the change edited line 3, and the
+   * diff edits only line 40 of that file, this is false. Files that the diff does not change are not checked.
    */
   readonly touchesAllFiles: boolean;
-  /** Like `touchesAllFiles`, but also false if the diff is known to edit or remove only the lines next to that position. */
+  /** A precondition for restoring an undone change. Like `touchesAllFiles`, but an edit of a neighboring line is not enough. */
   readonly mayRestore: boolean;
   /** True if the diff is known to remove a line of the ranges. */
   readonly removesLine: boolean;
@@ -56,55 +56,81 @@ export interface RangeOverlap {
 /** Compares encoded ranges with a later diff. `isNextCommit`: the diff's base is the commit that the ranges refer to. */
 export function compareLineRanges(ranges: string | undefined, blocks: BlocksByFile, isNextCommit: boolean): RangeOverlap {
   const results = parseRanges(ranges).map((it) => compareRange(it, blocks.get(it.file), isNextCommit));
-  const byFile = [...Map.groupBy(results, (it) => it.after.file)];
-  const untouched = byFile.filter(([, inFile]) => inFile.every((it) => it.isUntouched));
+  const files = [...Map.groupBy(results, (it) => it.after.file)];
+  const listFilesWhereAll = (test: (result: RangeResult) => boolean) =>
+    files.filter(([, inFile]) => inFile.every(test)).map(([file]) => file);
+  const missedFiles = listFilesWhereAll((it) => it.contact === "apart");
+  const missedOrAdjacentFiles = listFilesWhereAll((it) => it.contact === "apart" || it.contact === "adjacent");
   return {
     ranges: formatRanges(results.map((it) => it.after)),
-    untouchedFiles: new Set(untouched.map(([file]) => file)),
-    touchesAllFiles: byFile.every(([, inFile]) => inFile.some((it) => !it.isDisjoint)),
-    mayRestore: byFile.every(([, inFile]) => inFile.some((it) => !it.isDisjoint && !it.isOnlyAdjacent)),
+    untouchedFiles: new Set(listFilesWhereAll(isKnownUntouched)),
+    touchesAllFiles: missedFiles.length === 0,
+    mayRestore: missedOrAdjacentFiles.length === 0,
     removesLine: results.some((it) => it.removesLine),
     fillsGap: results.some((it) => it.fillsGap),
     replacesLine: results.some((it) => it.replacesLine),
   };
 }
 
-/** What a diff does to one range. A flag is absent if the line numbers cannot show it. */
-interface RangeResult extends Partial<Pick<RangeOverlap, "removesLine" | "fillsGap" | "replacesLine">> {
+/**
+ * Where a diff's blocks are, relative to one range.
+ * - notCompared: the diff does not change the range's file, or its line numbers in that file are not known.
+ * - apart: no block overlaps the range, or is directly above or below it.
+ * - adjacent: blocks only edit or remove lines directly above or below the range.
+ * - hit: a block overlaps the range or inserts lines next to it. If the line numbers are not exact, "adjacent" counts as a hit.
+ */
+type Contact = "notCompared" | "apart" | "adjacent" | "hit";
+
+/** What a diff does to one range. */
+interface RangeResult extends Pick<RangeOverlap, "removesLine" | "fillsGap" | "replacesLine"> {
   readonly after: LineRange;
-  /** True if no block overlaps the range or is next to it. */
-  readonly isDisjoint?: boolean;
-  /** True if the diff cannot have changed what the change did in this range. */
-  readonly isUntouched?: boolean;
-  /** True if no block overlaps the range, and the blocks next to it insert no additional line. */
-  readonly isOnlyAdjacent?: boolean;
+  readonly contact: Contact;
 }
+
+const noKnownEdit = { removesLine: false, fillsGap: false, replacesLine: false };
 
 /** `blocks` is undefined if the diff does not change the range's file, and null if its line numbers are not known. */
 function compareRange(range: LineRange, blocks: readonly DiffBlock[] | null | undefined, isNextCommit: boolean): RangeResult {
-  if (blocks === undefined) return { after: range };
-  if (blocks === null) return { after: { ...range, isTracked: false } };
+  const untracked = { ...range, isTracked: false };
+  if (blocks === undefined) return { ...noKnownEdit, after: range, contact: "notCompared" };
+  if (blocks === null) return { ...noKnownEdit, after: untracked, contact: "notCompared" };
 
   const isGap = range.length === 0;
   const touching = blocks.filter((it) => touchesRange(it, range));
+  // A gap has no lines, so every block that touches it counts as overlapping.
   const overlapping = isGap ? touching : touching.filter((it) => overlapsRange(it, range));
-  const removing = overlapping.filter((it) => range.length > 0 && it.removed > 0);
-  const isDisjoint = touching.length === 0;
+  const removing = isGap ? [] : overlapping.filter((it) => it.removed > 0);
   const replacesLine = removing.some((it) => it.added > 0);
-  const hasSameLineNumbers = range.isTracked && isNextCommit;
-  if (!hasSameLineNumbers) return { after: { ...range, isTracked: false }, isDisjoint, replacesLine };
+
+  // Without exact line numbers, the blocks are compared with the range's last known position, and the range is not moved.
+  const hasExactLineNumbers = range.isTracked && isNextCommit;
+  if (!hasExactLineNumbers)
+    return { ...noKnownEdit, after: untracked, contact: touching.length === 0 ? "apart" : "hit", replacesLine };
 
   return {
     after: shiftRange(range, blocks, overlapping),
-    isDisjoint,
+    contact: classifyContact(touching, overlapping),
     replacesLine,
-    // A gap is never untouched. If a change removes `limit: 20`, and a later diff adds that line further down in the same YAML
-    // map, the change is undone. Ignoring that line would report a false success.
-    isUntouched: isDisjoint && range.length > 0,
-    isOnlyAdjacent: overlapping.length === 0 && touching.every((it) => it.added <= it.removed),
     removesLine: removing.length > 0,
-    fillsGap: isGap && overlapping.some((it) => it.added > it.removed),
+    fillsGap: isGap && overlapping.some(insertsLines),
   };
+}
+
+function classifyContact(touching: readonly DiffBlock[], overlapping: readonly DiffBlock[]): Contact {
+  if (touching.length === 0) return "apart";
+  return overlapping.length > 0 || touching.some(insertsLines) ? "hit" : "adjacent";
+}
+
+/**
+ * True if exact line numbers show that the diff is apart from the range. A gap never qualifies: if a change removes `limit: 20`,
+ * and a later diff adds it further down in the same YAML map, the change is undone. Ignoring that would report a false success.
+ */
+function isKnownUntouched({ contact, after }: RangeResult): boolean {
+  return contact === "apart" && after.isTracked && after.length > 0;
+}
+
+function insertsLines({ added, removed }: DiffBlock): boolean {
+  return added > removed;
 }
 
 /** True if the block overlaps the range, or is directly above or below it. */

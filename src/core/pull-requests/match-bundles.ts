@@ -21,8 +21,10 @@ import { type BundleComparison, type BundleMatch, matchByBump, matchByChanges } 
 import type { StageNames } from "./stage-files.ts";
 import { findUnwrittenBundles } from "./unwritten-bundles.ts";
 
-// Records on each new entry the bundles that it changed. match-changes.ts computes that match by comparing Fleet's bundles with
-// the earlier ones in `Ledger.bundles`. Once the match is final, Fleet's bundles are stored there for the next comparison.
+// Records on each new entry the bundles that it changed: its "match". If one poll brings #7 (in `shop/`) and #8 (in `blog/`), and
+// both Bundles differ from the earlier ones in `Ledger.bundles`, then #7 is matched to shop and #8 to blog. While Fleet is still
+// updating its objects, each evaluation computes the match again. Once it is final, `Entry.pendingMatch` is cleared, and Fleet's
+// bundles are stored in `Ledger.bundles` for the next commit's comparison.
 
 export interface MatchContext {
   readonly rollout: Rollout;
@@ -38,73 +40,97 @@ export interface MatchContext {
     | undefined;
 }
 
-/** Runs in each evaluation. A match is provisional until Fleet's objects fully reflect the commit. */
 export function matchEntriesToBundles(ledger: Ledger, context: MatchContext): Ledger {
   const { rollout, stages, isApplicationRepo } = context;
   const { targetBundles } = rollout;
   if (targetBundles?.isWritten !== true) return ledger;
   const before = new Map(ledger.bundles?.map((it) => [it.name, it]));
   const revised = [...targetBundles.byName.values()].filter((it) => it.facts.revision !== before.get(it.facts.name)?.revision);
+  const comparison = { rollout, stages, targetBundles, before, revised };
   const unmatched = ledger.entries.filter((it) => it.pendingMatch !== undefined && it.impact !== "none" && !isEntryAbsent(it));
-  // If the earlier bundles are not known, every bundle looks revised. The match must not take that for a change, but
-  // `isMatchFinal` still gets all those bundles, because they are about to be stored.
-  const canCompare = ledger.bundles !== undefined;
-  const comparison = { rollout, stages, targetBundles, before, revised: canCompare ? revised : [] };
-  const matches = isApplicationRepo ? matchByBump(unmatched, comparison) : matchByChanges(unmatched, comparison);
-  const isFinal = isMatchFinal({ ...comparison, revised }, unmatched);
+  const matches = isApplicationRepo ? matchByBump(unmatched, comparison) : matchOwnLandings(unmatched, comparison, ledger);
+  const isFinal = isMatchFinal(comparison, unmatched);
 
-  const present = { gitRepo: rollout.gitRepo.name, bundles: [...targetBundles.byName.keys()] };
-  const linkedByFiles = new Map(isApplicationRepo ? [] : unmatched.map((it) => [it, findBundlesByFiles(it, ledger, present)]));
+  // A change can be described only if the earlier bundles are known.
+  const describe = ledger.bundles === undefined ? undefined : context.describe;
   const matched = mapEntries(ledger, (entry) => {
-    // An entry that was matched earlier is only checked for whether the clusters that it changed have left the bundle since.
-    if (entry.pendingMatch === undefined)
-      return isFinal && hasLostChangedClusters(entry, targetBundles, before) ? markEntryLost(entry) : entry;
-    const found = { match: matches.get(entry), byFiles: linkedByFiles.get(entry), isFinal, before };
-    return applyMatch(entry, found, { rollout, describe: canCompare ? context.describe : undefined });
+    if (entry.pendingMatch !== undefined) return applyMatch(entry, matches.get(entry), { rollout, describe, before, isFinal });
+    // The entry was matched earlier. If the clusters that it changed have left the bundle since, it can never be confirmed.
+    return isFinal && hasLostChangedClusters(entry, targetBundles, before) ? markEntryLost(entry) : entry;
   });
 
-  // An empty list records that the ledger began without clusters. The first cluster will make every bundle look new, and
-  // `findBundlesByFiles` then matches the entries by their files.
-  const bundles = isFinal
-    ? snapshotBundles(targetBundles, before)
-    : (ledger.bundles ?? (areAllBundlesOffTarget(targetBundles) ? [] : undefined));
+  const bundles = isFinal ? snapshotBundles(targetBundles, before) : keepEarlierBundles(ledger, targetBundles);
   if (matched === ledger && isSameValue(bundles, ledger.bundles)) return ledger;
-  // This flag is set only together with another change. Otherwise an upgrade would cause a write of every stream.
-  return { ...matched, bundles, ...(Math.max(targetBundles.byName.size, before.size) > 1 && { hasHadSeveralBundles: true }) };
+  // The flag lets an app keep its name if its bundle is later the only one left. It is set only here, when the ledger has to be
+  // stored anyway. Otherwise an upgrade would cause a write of every stream.
+  const hasSeveralBundles = targetBundles.byName.size > 1 || before.size > 1;
+  return { ...matched, bundles, ...(hasSeveralBundles && { hasHadSeveralBundles: true }) };
 }
 
-/** True if later evaluations of this commit cannot change the match. */
+interface EntryMatch extends BundleMatch {
+  /** True if only the entry's files can link it to a bundle, and no bundle's folder contains them. */
+  readonly hasFilesInNoBundle?: boolean;
+}
+
+/** Matches the landings of the GitRepo's own repository. */
+function matchOwnLandings(
+  unmatched: readonly Entry[],
+  comparison: BundleComparison,
+  ledger: Ledger,
+): ReadonlyMap<Entry, EntryMatch> {
+  // If the earlier bundles are not known, every bundle looks revised, which is no evidence of a change.
+  const revised = ledger.bundles === undefined ? [] : comparison.revised;
+  const matches = matchByChanges(unmatched, { ...comparison, revised });
+
+  // If the target had no clusters before, every bundle looks new. An entry then keeps only the bundles that contain its files.
+  const present = { gitRepo: comparison.rollout.gitRepo.name, bundles: [...comparison.targetBundles.byName.keys()] };
+  const narrowByFiles = (entry: Entry, match: BundleMatch): EntryMatch => {
+    const containing = findBundlesByFiles(entry, ledger, present);
+    if (containing === undefined) return match;
+    const bundles = match.bundles?.filter((it) => containing.includes(it));
+    return { ...match, bundles, hasFilesInNoBundle: containing.length === 0 };
+  };
+  return new Map([...matches].map(([entry, match]) => [entry, narrowByFiles(entry, match)]));
+}
+
+/** True if the match is not to be computed again, and Fleet's bundles may replace the stored ones. */
 function isMatchFinal({ rollout, targetBundles, before, revised }: BundleComparison, unmatched: readonly Entry[]): boolean {
   if (rollout.phase === "ready") return true;
-  // Without any cluster, Fleet shows no effect of a change, so the change cannot count as deployed, as a removal, or as
-  // unchanged.
-  const hasClusters = rollout.clusters.total > 0;
-  // If no entry waits for a match, the stored bundles can be replaced even then, to record that they have left the target.
-  const onlyUpdatesStoredBundles = before.size > 0 && unmatched.length === 0;
-  if (!targetBundles.isSettled || !(hasClusters || onlyUpdatesStoredBundles)) return false;
+  // During the settle time, the Bundles may still turn out to be those of a later commit.
+  if (!targetBundles.isSettled) return false;
+  if (rollout.clusters.total === 0) {
+    // Without a cluster, Fleet shows no effect of any change, so the entries keep waiting.
+    if (unmatched.length > 0) return false;
+    // No entry waits. All that is left to record is that the stored bundles, if there are any, have left the target.
+    if (before.size === 0) return false;
+  }
+  // A failure is already an outcome. A rollout in progress waits until Fleet shows what each cluster gets of the revised bundles.
   return rollout.phase === "failed" || revised.every((it) => it.isKnown);
 }
 
-interface FoundMatch extends Pick<BundleComparison, "before"> {
-  readonly match: BundleMatch | undefined;
-  /** If set, the entry can be matched only to these bundles. See `findBundlesByFiles`. */
-  readonly byFiles: readonly string[] | undefined;
+/** The value of `Ledger.bundles` while the match is not final. */
+function keepEarlierBundles({ bundles }: Ledger, { isSettled, byName }: TargetBundles): Ledger["bundles"] {
+  if (bundles !== undefined) return bundles;
+  // The earlier bundles are not known (undefined). But if no cluster of the target gets any bundle, it is known that there are
+  // none (an empty list). When the first cluster joins, that list makes `findBundlesByFiles` match the entries by their files.
+  const isTargetEmpty = isSettled && byName.size > 0 && ![...byName.values()].some(mayBeOnTarget);
+  return isTargetEmpty ? [] : undefined;
+}
+
+interface ApplyMatchContext extends Pick<MatchContext, "rollout" | "describe">, Pick<BundleComparison, "before"> {
   readonly isFinal: boolean;
 }
 
-/** Returns the same entry if a provisional match has not changed. */
-function applyMatch(
-  entry: Entry,
-  { match, byFiles, isFinal, before }: FoundMatch,
-  { rollout, describe }: Pick<MatchContext, "rollout" | "describe">,
-): Entry {
-  const { places, isShared } = match ?? {};
-  const bundles = match?.bundles?.filter((it) => byFiles === undefined || byFiles.includes(it));
+/** Records the match on the entry. `match` is undefined for an entry that is rolled back or has no impact on the target. */
+function applyMatch(entry: Entry, match: EntryMatch | undefined, context: ApplyMatchContext): Entry {
+  const { rollout, describe, before, isFinal } = context;
+  const { bundles, places, isShared, hasFilesInNoBundle = false } = match ?? {};
   const unwritten = findUnwrittenBundles(entry, rollout);
   if (unwritten !== undefined) return applyPartialMatch(entry, { unwritten, written: bundles ?? [], isFinal });
-  const hasFilesInNoBundle = byFiles?.length === 0;
+  // No bundle can confirm this change, so its outcome will be "unconfirmed".
   if (isFinal && hasFilesInNoBundle && isEntryOpen(entry.state))
     return markEntryLost({ ...entry, bundles: undefined, pendingMatch: undefined }, "noBundle");
+
   const names = getEntryBundles({ bundles, places }) ?? [];
   const changes =
     names.length > 0 ? describe?.({ names, before: names.flatMap((it) => before.get(it) ?? []), places }) : undefined;
@@ -117,23 +143,22 @@ function applyMatch(
   return withEntryDetails({ ...entry, bundles, places, isShared, pendingMatch }, { changes });
 }
 
-/** True if Fleet has written the commit's Bundles, and no cluster of the target gets any of them. */
-function areAllBundlesOffTarget({ isSettled, byName }: TargetBundles): boolean {
-  return isSettled && byName.size > 0 && ![...byName.values()].some(mayBeOnTarget);
-}
-
 interface PartialMatch {
+  /** The entry's bundles that the Job wrote before it failed. */
   readonly written: readonly string[];
+  /** The entry's bundles that the Job did not write. */
   readonly unwritten: readonly string[];
   readonly isFinal: boolean;
 }
 
 /**
- * Matches an entry that a failed Job blocks for some bundles. Its match stays pending, so it cannot succeed, and it is matched
- * again when Fleet has written those bundles.
+ * Matches an entry that a failed Job blocks for some bundles: say, it changes shop and blog, and the Job wrote only shop. Its
+ * match stays pending, so it cannot succeed, and it is matched again when Fleet has written blog. By then shop no longer differs
+ * from the stored bundles, so it is saved in `appliedTo`, which `matchByChanges` adds to that later match.
  */
 function applyPartialMatch(entry: Entry, { written, unwritten, isFinal }: PartialMatch): Entry {
   const all = [...new Set([...written, ...unwritten])];
+  // An empty list would mean that the entry changes no bundle, whereas undefined means that it is not matched yet.
   const bundles = all.length > 0 ? all : undefined;
   const appliedTo = isFinal && written.length > 0 ? written : entry.pendingMatch?.appliedTo;
   return isSameValue([bundles, appliedTo], [entry.bundles, entry.pendingMatch?.appliedTo])
@@ -160,11 +185,14 @@ export function recordTruncatedFolders(ledger: Ledger, { gitRepo, targetBundles 
   return found.length === 0 ? ledger : { ...ledger, truncatedFolders: [...known, ...found].slice(-truncatedFoldersMax) };
 }
 
+/** The value of `Ledger.bundles` once the match is final: Fleet's current bundles on the target. */
 function snapshotBundles({ byName }: TargetBundles, before: ReadonlyMap<string, SeenBundle>): readonly SeenBundle[] {
   const seen = [...byName.values()].filter(mayBeOnTarget).map(({ facts, phase, isSkipped }) => {
     const previous = before.get(facts.name);
-    // A skipped bundle does not show its digest, which the next comparison needs.
+    // A bundle that a failed Job has skipped does not show its digest, which the next comparison needs.
     if (isSkipped && previous?.revision === facts.revision) return previous;
+    // Until the bundle is ready, its digest from before the change is kept. If the bundle fails, and later recovers with that
+    // old digest, `mayHaveBeenDisabled` concludes that the change may have been switched off instead of fixed.
     const formerDigest = phase === "ready" ? undefined : getPreviousDigest(facts, previous);
     return formerDigest === undefined ? facts : { ...facts, formerDigest };
   });

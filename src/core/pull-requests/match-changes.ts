@@ -72,6 +72,7 @@ export function matchByChanges(entries: readonly Entry[], comparison: BundleComp
   const isOnlyBundle = names.size === 1 && !isPartlyApplied(rollout);
   const buildMatch = ({ entry, containing }: (typeof located)[number]): BundleMatch => {
     const attributed = attributions.filter((it) => it.attribution.has(entry));
+    // `appliedTo` has the bundles that the entry changed with an earlier commit, whose Job failed for its other bundles.
     const own = [...new Set([...(entry.pendingMatch?.appliedTo ?? []), ...attributed.map((it) => it.name)])];
     // The bundle that contains the entry's files has a new revision. If no change is attributed to the entry, it was for other
     // targets.
@@ -83,6 +84,7 @@ export function matchByChanges(entries: readonly Entry[], comparison: BundleComp
     if (own.length > matchedBundlesMax) return { isShared };
     const places = toPlaces(attributed.map((it) => [it.name, it.getChangedClusters(entry)]));
     if (isOnlyBundle) return { bundles: undefined, places, isShared };
+    // If no change is attributed to the entry, it is matched to the bundles whose folders contain its files.
     return { bundles: own.length > 0 ? own : containing, places, isShared };
   };
   return new Map(located.map((it) => [it.entry, buildMatch(it)]));
