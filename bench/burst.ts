@@ -27,6 +27,8 @@ export interface BurstResult {
   readonly writesPerMessage: number;
   readonly cpuMsPerMessage: number;
   readonly longestHoldMs: number;
+  /** After the burst. */
+  readonly rssMb: number;
   /** The rate of a program that only posts the same number of requests to the same receiver. */
   readonly floorPerSecond: number;
   readonly floorCpuMsPerMessage: number;
@@ -65,6 +67,7 @@ export function measureBurst({ server, count, receivers, prepare, expected }: Bu
       writesPerMessage: (after.writes - before.writes) / expected,
       cpuMsPerMessage: ((after.cpuSeconds - before.cpuSeconds) * 1_000) / expected,
       longestHoldMs: after.longestHoldMs,
+      rssMb: after.rssMb,
       ...(await floorOf(world, expected)),
     };
   });

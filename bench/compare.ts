@@ -44,6 +44,9 @@ const figures: Readonly<Record<string, (program: string) => Promise<Result>>> = 
       "µs a message": cpuMs * 1_000,
       "µs of the floor": floorMs * 1_000,
       "times the floor": cpuMs / floorMs,
+      "messages a second": it.messagesPerSecond,
+      "longest hold ms": it.longestHoldMs,
+      "MB after": it.rssMb,
       "writes for 1,000": it.writesPerMessage * 1_000,
     };
   },

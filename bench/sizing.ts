@@ -1,6 +1,7 @@
 /** The measures that a user needs to size Signalman, each with its row's text in the manual. All others are for maintainers. */
 export const sizingRows: readonly { readonly figure: string; readonly what: string; readonly label: string }[] = [
   { figure: "start", what: "RSS, idle", label: "memory with no GitRepos" },
+  { figure: "burst", what: "RSS after the burst", label: "memory with 1,000 GitRepos, after all of them changed at once" },
   { figure: "growth", what: "RSS at 5,000", label: "memory with 5,000 BundleDeployments" },
   { figure: "growth", what: "RSS at 50,000", label: "memory with 50,000 BundleDeployments" },
   { figure: "scale", what: "RSS after the rollout", label: "memory after a rollout to 25,000 BundleDeployments at once" },

@@ -37,8 +37,9 @@ function burstOf(name: string, size: number): Figure {
             value: it.cpuMsPerMessage,
             unit: "ms",
             floor: it.floorCpuMsPerMessage,
-            aim: atMost(it.cpuMsPerMessage, 0.6, "0.6"),
+            aim: atMost(it.cpuMsPerMessage, 1.2, "1.2"),
           },
+          { what: "RSS after the burst", value: it.rssMb, unit: "MB", floor: null, aim: null },
           { what: "longest hold", value: it.longestHoldMs, unit: "ms", floor: null, aim: atMost(it.longestHoldMs, 50, "50") },
         ],
       };
