@@ -29,10 +29,7 @@ export interface GitRepository extends GitHistory {
   /** The bare repository; a `git clone` from it works. */
   readonly directory: string;
   readonly defaultBranch: string;
-  /**
-   * Creates a commit and returns its SHA. The same content, parents, message and timestamp (in seconds) give the same SHA, as
-   * always in git.
-   */
+  /** Creates a commit and returns its SHA. As in git, the same content, parents, message and time give the same SHA. */
   commit(files: Files, options?: CommitOptions): Promise<string>;
   /** Points `branch` at `sha`, and creates the branch if needed. */
   createBranch(branch: string, sha: string): Promise<void>;

@@ -1,8 +1,5 @@
 import { createHash } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
-import { sumUtf8Bytes } from "../../../src/core/delivery/storage/delivery-write.ts";
-import { fromDeliveryObject } from "../../../src/kubernetes/delivery-object.ts";
-import type { KubernetesObject } from "../../../src/kubernetes/kubernetes-object.ts";
 import { contexts } from "../../../simulator/checkers/contexts.ts";
 import { startWebhookReceiver } from "../../../simulator/faces/webhook-receiver.ts";
 import { Dice } from "../../../simulator/simulation/dice.ts";
@@ -23,6 +20,7 @@ import { MirroredObjects } from "../mirrored-objects.ts";
 import type { Stage } from "../stage.ts";
 import { until } from "../until.ts";
 import { type Followed, follow } from "../follow.ts";
+import { toSave } from "./to-save.ts";
 
 const passMs = 10;
 const waitingMax = 10;
@@ -114,7 +112,7 @@ export class ChaosWorld {
     const answer = await this.stage.client.request("POST", path, { body });
     if (answer.code !== 201) throw new Error(JSON.stringify(answer.body));
     const deliveries = `/apis/signalman.dev/v1alpha1/namespaces/${namespace}/deliveries`;
-    this.#deliveries = follow({ client: this.stage.client, path: deliveries }, (object) => this.saves.push(saveOf(object)));
+    this.#deliveries = follow({ client: this.stage.client, path: deliveries }, (object) => this.saves.push(toSave(object)));
   }
 
   /** Adds the GitRepos. Once their first commits are reported, every later change must be reported too. */
@@ -273,21 +271,6 @@ export class ChaosWorld {
     if (isGood) await until(`${name} runs ${sha}`, isOver, patienceMs);
     else await delay(badMs);
   }
-}
-
-function saveOf(delivery: KubernetesObject): Save {
-  const { name, spec } = fromDeliveryObject(delivery);
-  const ms = Date.now();
-  return {
-    kind: "save",
-    ms,
-    sinceMs: ms,
-    isLate: false,
-    shard: "",
-    name,
-    bytes: sumUtf8Bytes(spec.streams),
-    streams: spec.streams,
-  };
 }
 
 interface Pushed {
