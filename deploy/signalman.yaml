@@ -142,7 +142,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: signalman
-          image: "signalman:0.5.0"
+          image: "signalman:0.6.0"
           imagePullPolicy: IfNotPresent
           args:
             - run

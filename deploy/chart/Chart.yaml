@@ -3,8 +3,8 @@ name: signalman
 description: Reports Rancher Fleet deployments to GitHub and webhooks.
 type: application
 # The chart version and the app version both match package.json.
-version: 0.5.0
-appVersion: 0.5.0
+version: 0.6.0
+appVersion: 0.6.0
 kubeVersion: ">= 1.30.0-0"
 # `npm run generate` writes the icon and the annotations for Artifact Hub.
 icon: data:image/svg+xml;base64,PHN2ZyB4bWxucz0iaHR0cDovL3d3dy53My5vcmcvMjAwMC9zdmciIHZpZXdCb3g9IjAgMCAzMiAzMiI+PHJlY3Qgd2lkdGg9IjMyIiBoZWlnaHQ9IjMyIiByeD0iOCIgZmlsbD0iIzFkNWY1OCIvPjxwYXRoIGQ9Ik05IDI3VjZoMnYyMXoiIGZpbGw9IiNmZmYiLz48cGF0aCBkPSJNMTEgN2wxMyA0LjVMMTEgMTZ6IiBmaWxsPSIjZmZjMjQ3Ii8+PC9zdmc+

@@ -3,7 +3,7 @@
 # The CI/CD variable GIT_HOST_TOKEN must contain a token with the read_api scope.
 gate:
   image:
-    name: registry.example.com/signalman:0.5.0
+    name: registry.example.com/signalman:0.6.0
     # GitLab needs a shell, but the image's default entrypoint starts Signalman.
     entrypoint: [""]
   rules:

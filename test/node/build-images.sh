@@ -11,7 +11,7 @@ build() {
 }
 
 # The manifests and the documents use this name.
-build . docker.io/library/signalman:0.5.0
+build . docker.io/library/signalman:0.6.0
 for release in "${releases[@]}"; do
   git cat-file -e "$release^{commit}" 2>/dev/null || continue
   context=$(mktemp -d)

@@ -48,7 +48,7 @@ async function applyRelease(release: string): Promise<void> {
 
 async function update(): Promise<void> {
   await whileMessagesWait(async () => void (await shell("kubectl apply -k deploy/")));
-  expect(await images()).toEqual(["signalman:0.5.0"]);
+  expect(await images()).toEqual(["signalman:0.6.0"]);
 }
 
 test.skipIf(!isKnown)("after an update from the first release, queued messages are sent once and in order", async () => {
