@@ -5,19 +5,27 @@ import { type AppInStage, hasPerAppHistories, type PageStage } from "./page-stag
 import type { PageSummary } from "./views.ts";
 
 // The summary is the top of a page: the affected apps, and the causes. This file selects and sorts its rows.
+// A `PageStage` is an app or a whole GitRepo in one stage, such as prod. If a GitRepo's apps have their own histories, each app
+// has its own row, and the GitRepo gets a row only for what those rows do not show.
 
 /** The summary of an app's page: the current problems, the worst first. */
 export function buildAppPageSummary(stages: readonly PageStage[]): PageSummary {
   return groupRowsByError(sortWorstFirst(stages.flatMap(listCurrentRows)));
 }
 
-function listCurrentRows(stage: PageStage): readonly PageSummaryRow[] {
-  const rows = stage.apps.filter(hasStageProblem).map(buildCurrentRow);
-  const isBlocked = stage.stage.history.blocked !== undefined;
-  // The apps of a blocked GitRepo may all be behind, and then only the GitRepo has the cause.
-  const doAppsExplain = rows.length > 0 && !isBlocked;
-  if (!hasPerAppHistories(stage) || !hasStageProblem(stage) || doAppsExplain) return rows;
-  return [toGitRepoRow(buildCurrentRow(stage), stage, isBlocked), ...rows.filter((it) => it.cause !== "")];
+function listCurrentRows(pageStage: PageStage): readonly PageSummaryRow[] {
+  const appRows = pageStage.apps.filter(hasStageProblem).map(buildCurrentRow);
+  if (!hasPerAppHistories(pageStage) || !hasStageProblem(pageStage)) return appRows;
+  const isBlocked = isGitRepoBlocked(pageStage);
+  // The apps' rows explain the GitRepo's problem, unless it is blocked: they may then all be behind, without a cause.
+  if (appRows.length > 0 && !isBlocked) return appRows;
+  // The GitRepo's row replaces the rows that have no cause of their own.
+  return [toGitRepoRow(buildCurrentRow(pageStage), pageStage, isBlocked), ...appRows.filter((it) => it.cause !== "")];
+}
+
+/** True while Fleet cannot apply the GitRepo's commits. */
+function isGitRepoBlocked({ stage: { history } }: PageStage): boolean {
+  return history.blocked !== undefined;
 }
 
 /** What a commit did in one stage. */
@@ -35,16 +43,16 @@ export function buildRolloutPageSummary(stages: readonly RolloutInStage[]): Page
   return groupRowsByError([...rows.filter((it) => !it.isUnchanged), ...rows.filter((it) => it.isUnchanged)]);
 }
 
-function listRolloutRows({ stage, rollout, isCurrent }: RolloutInStage): readonly PageSummaryRow[] {
-  const rows = stage.apps.flatMap((app) => {
-    const appRollout = rollout === null ? undefined : findAppRollout(app, rollout, stage);
+function listRolloutRows({ stage: pageStage, rollout, isCurrent }: RolloutInStage): readonly PageSummaryRow[] {
+  const appRows = pageStage.apps.flatMap((app) => {
+    const appRollout = rollout === null ? undefined : findAppRollout(app, rollout, pageStage);
     if (appRollout !== undefined) return buildRolloutRow(app, appRollout);
     return isCurrent ? buildUnchangedAppRow(app) : [];
   });
-  if (!hasPerAppHistories(stage) || rollout === null) return rows;
-  const isBlocked = isCurrent && stage.stage.history.blocked !== undefined && rollout.failure !== undefined;
-  if (!isBlocked && !hidesRolloutOutcome(rows, rollout)) return rows;
-  return [toGitRepoRow(buildRolloutRow(stage, rollout), stage, isBlocked), ...rows];
+  if (!hasPerAppHistories(pageStage) || rollout === null) return appRows;
+  const isBlocked = isCurrent && isGitRepoBlocked(pageStage) && rollout.failure !== undefined;
+  const needsGitRepoRow = isBlocked || hidesRolloutOutcome(appRows, rollout);
+  return needsGitRepoRow ? [toGitRepoRow(buildRolloutRow(pageStage, rollout), pageStage, isBlocked), ...appRows] : appRows;
 }
 
 /** An app that the rollout did not change has a row only if it has a problem with a known cause. */
@@ -56,7 +64,7 @@ function buildUnchangedAppRow(app: AppInStage): PageSummaryRow | [] {
 /** True if the apps' rows would hide that the GitRepo's rollout has failed, or is still in progress. */
 function hidesRolloutOutcome(rows: readonly PageSummaryRow[], { outcome, failure, isHeldUp }: PastRollout): boolean {
   if (failure === undefined) return outcome === "deploying" && rows.every((it) => it.isUnchanged);
-  // If the rollout was only blocked, that cause is not about the apps that it changed, so any row of an app is enough.
+  // A held-up rollout failed only because of an older problem. That is not about the apps that it changed, so any row is enough.
   return isHeldUp === true ? rows.length === 0 : rows.every((it) => it.cause === "");
 }
 
@@ -67,9 +75,9 @@ function toGitRepoRow(row: PageSummaryRow, { stage: { history } }: PageStage, is
 }
 
 /** The app's own rollout within a rollout of its GitRepo; undefined if that did not change the app. */
-function findAppRollout(app: AppInStage, rollout: PastRollout, gitRepo: PageStage): PastRollout | undefined {
+function findAppRollout(app: AppInStage, rollout: PastRollout, pageStage: PageStage): PastRollout | undefined {
   const { history } = app.stage;
-  const gitRepoHistory = gitRepo.stage.history;
+  const gitRepoHistory = pageStage.stage.history;
   if (history === gitRepoHistory) return rollout;
   // Most apps can be ruled out by their timestamps, which avoids decompressing their rollouts.
   if (history.current.state === "deployed" && history.current.sinceMs < rollout.startedMs) return undefined;

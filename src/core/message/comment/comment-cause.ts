@@ -30,37 +30,44 @@ import { formatSameCauseNote, type NonEmptyRows, type SharedCause, groupRowsByCa
 /** The parts of the comment above a note that the note's wording depends on. */
 interface NoteContext {
   readonly getRowName: RowNamer;
-  /** The comment's first line. */
+  /** The text of the comment's first line. */
   readonly verdict: string;
 }
 
 /** The notes on why rows fail or wait, in Markdown. Rows with the same cause share a note. A note about all rows names no row. */
 export function formatCauseNotes(rows: readonly CommentRow[], context: NoteContext): string[] {
   const rowsWithCause = rows.filter((it) => getRowCauseSentence(it) !== undefined);
-  return groupRowsByCause(
-    rowsWithCause,
-    (it) => listCauseForms(it).map(formatCauseSentence).at(-1) ?? "",
-    (it) => JSON.stringify([it.state, it.isDrift, it.failed > 0]),
-  ).map((it) => formatCauseNote(it, context, rows.length));
+  const groups = groupRowsByCause(rowsWithCause, formatMostGeneralCause, getNoteKind);
+  return groups.map((it) => formatCauseNote(it, context, rows.length));
+}
+
+/** The cause without the details in which stages differ, such as its start time and a resource's namespace. */
+function formatMostGeneralCause(row: CommentRow): string {
+  return listCauseForms(row).map(formatCauseSentence).at(-1) ?? "";
+}
+
+/** Rows share a note only if they agree in these facts, which select its title (`formatNoteTitle`). */
+function getNoteKind({ state, isDrift, failed }: CommentRow): string {
+  const hasFailedClusters = failed > 0;
+  return JSON.stringify([state, isDrift, hasFailedClusters]);
 }
 
 /**
  * Formats one note: the cause, and a title unless the first line already states what happened and where. The full error follows
  * in a collapsed block if it has more detail than the cause.
  */
-function formatCauseNote(shared: SharedCause, { getRowName, verdict }: NoteContext, rowCount: number): string {
+function formatCauseNote(shared: SharedCause, { getRowName, verdict: firstLine }: NoteContext, rowCount: number): string {
   const rows: NonEmptyRows = [...shared.shown, ...shared.similar];
   const [first] = rows;
-  const sum = sumFailedClusters(rows);
-  const shownSum = sumFailedClusters(shared.shown);
-  const hasAllClusters = first.failed > 0 && shownSum.failed === sum.failed;
-  const isInFirstLine = first.state !== "failed" || (hasAllClusters && statedFailureKinds.has(getRowVerdict(first).kind));
+  const total = sumFailedClusters(rows);
+  const shownTotal = sumFailedClusters(shared.shown);
   const where = rows.length < rowCount ? ` in ${joinWithAnd(rows.map(getRowName))}` : "";
-  const title = where === "" && isInFirstLine ? "" : formatNoteTitle(sum, where);
-  const clusters = first.state === "failed" ? { names: shownSum.failedNames, count: shownSum.failed } : {};
+  const needsTitle = where !== "" || doesTitleAddFacts(first, { total: total.failed, shown: shownTotal.failed });
+  const title = needsTitle ? formatNoteTitle(total, where) : "";
+  const clusters = first.state === "failed" ? { names: shownTotal.failedNames, count: shownTotal.failed } : {};
   const cause = formatCauseForNote(
     { ...findSharedSentence(shared.shown), ...clusters },
-    { rows, above: `${verdict} ${escapeMarkdown(title)}` },
+    { rows, above: `${firstLine} ${escapeMarkdown(title)}` },
   );
   // A failure without failed clusters means that Fleet could not apply the commit.
   const advice = first.state === "failed" && first.failed === 0 ? getRetryAdvice(first.failureMessage) : "";
@@ -76,7 +83,24 @@ function formatCauseNote(shared: SharedCause, { getRowName, verdict }: NoteConte
   ].join("\n");
 }
 
-/** The verdicts for which the first line states the failure itself. With "heldUp", for example, it only says "is blocked". */
+/**
+ * For a note about all rows: true if its title says more than the comment's first line and the quoted cause do.
+ * `failedClusters` has the counts for all rows of the note, and for the rows whose text it quotes.
+ */
+function doesTitleAddFacts(first: CommentRow, failedClusters: { readonly total: number; readonly shown: number }): boolean {
+  // The title would only repeat the state, such as that the rows are waiting.
+  if (first.state !== "failed") return false;
+  // The title says "Fleet could not apply this commit".
+  if (first.failed === 0) return true;
+  // The quoted cause covers only some of the failed clusters, and the title counts all.
+  if (failedClusters.shown !== failedClusters.total) return true;
+  return !statedFailureKinds.has(getRowVerdict(first).kind);
+}
+
+/**
+ * The verdicts for which the first line states the failure itself; "edited" is that of a row with `isDrift`. With "heldUp", for
+ * example, the first line only says "is blocked".
+ */
 const statedFailureKinds: ReadonlySet<VerdictKind> = new Set<VerdictKind>(["failed", "edited"]);
 
 /** Fleet's full message; "" if it adds nothing to the cause. */
@@ -97,6 +121,7 @@ export function formatFailedAppsNotes(rows: readonly CommentRow[]): string[] {
   const failed = rows.filter((it) => it.state === "failed" && it.by === undefined).map((it) => getRowApps(it));
   const names = [...new Set(failed.flatMap((it) => it.apps.map((app) => app.name)))];
   const count = names.length + Math.max(0, ...failed.map((it) => it.more));
+  // `joinWithAnd` lists one name more than the limit, instead of ending with "and 1 more".
   return names.length <= limits.namesInDescriptionMax + 1
     ? []
     : [`Failed: ${escapeMarkdown(formatNameList(names, count, names.length))}\n`];
@@ -109,12 +134,12 @@ export function formatMoveNotes(rows: readonly CommentRow[]): string[] {
 }
 
 /** The notes on the errors of a change that is no longer deployed, such as a change that failed and was reverted. */
-export function formatPreviousCauseNotes(rows: readonly CommentRow[], { getRowName, verdict }: NoteContext): string[] {
+export function formatPreviousCauseNotes(rows: readonly CommentRow[], { getRowName, verdict: firstLine }: NoteContext): string[] {
   const rowsWithCause = rows.filter((it) => it.previousCause);
   const groups = groupRowsByCause(rowsWithCause, (it) => formatCauseSentence(stripSentenceSeenOn(buildPreviousSentence(it))));
   return groups.map((group) => {
     const sentence = setSeenOn(buildPreviousSentence(group.shown[0]), group.shown.map(buildPreviousSentence));
-    const cause = formatCauseForNote(sentence, { rows, above: verdict });
+    const cause = formatCauseForNote(sentence, { rows, above: firstLine });
     return ["**Previous error**", `> ${escapeMarkdown(cause)}\n`, ...formatSameCauseNote(group, getRowName)].join("\n");
   });
 }

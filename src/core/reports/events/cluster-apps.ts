@@ -65,38 +65,49 @@ export function createReceiverAppFilter(
   { cluster, apps }: ClusterDeparture,
   now: number,
 ): (rule: Rule) => readonly RoutedApp[] {
-  const reported = [...apps].flatMap(([uid, own]) => {
+  // One route for each GitRepo on the cluster and each of its unmuted rules whose target has the cluster.
+  const routes = [...apps].flatMap(([uid, gitRepoApps]) => {
     const gitRepo = state.inventory.view(uid)?.gitRepo;
-    const { rules } = gitRepo === undefined ? { rules: [] } : state.notifications.resolution.getRules(gitRepo);
+    if (gitRepo === undefined) return [];
+    const { rules } = state.notifications.resolution.getRules(gitRepo);
     return rules
-      .filter(
-        (rule) => gitRepo && !isMutedFor(rule, gitRepo) && findClusterRule(state, { rules: [rule], cluster }, now) !== undefined,
-      )
-      .map((rule) => ({ rule, own, isInOtherNamespace: gitRepo?.namespace !== cluster.namespace }));
+      .filter((rule) => !isMutedFor(rule, gitRepo) && findClusterRule(state, { rules: [rule], cluster }, now) !== undefined)
+      .map((rule) => ({ rule, gitRepoApps, isInClusterNamespace: gitRepo.namespace === cluster.namespace }));
   });
-  const byReceiver = Map.groupBy(reported, (it) => getReceiverKey(it.rule));
+  const routesByReceiver = Map.groupBy(routes, (it) => getReceiverKey(it.rule));
   return (receiverRule) =>
-    (byReceiver.get(getReceiverKey(receiverRule)) ?? [])
-      // A tenant that has customized the request (`owner`) can read it, whatever the address.
-      // So such a request gets no apps from outside the cluster's namespace.
-      .filter(({ rule, isInOtherNamespace }) => !isInOtherNamespace || (rule.owner ?? receiverRule.owner) === undefined)
-      .flatMap(({ rule, own }) => own.map((app) => ({ app, rule })))
-      .filter((it) => passesFilter(state, cluster, it));
+    (routesByReceiver.get(getReceiverKey(receiverRule)) ?? [])
+      // An app from another namespace is included only if no tenant has customized its rule or the cluster event's rule.
+      .filter(({ rule, isInClusterNamespace }) => isInClusterNamespace || [rule, receiverRule].every(isPlatformRule))
+      .flatMap(({ rule, gitRepoApps }) => gitRepoApps.map((app) => ({ app, rule })))
+      .filter((it) => mayPassCondition(state, cluster, it));
 }
 
-/** An override that applies without its default has the default's name, but may be of another kind. */
+/** False if a tenant has defined or customized the rule's request. That tenant can read the request, whatever the address. */
+function isPlatformRule({ owner }: Rule): boolean {
+  return owner === undefined;
+}
+
+/**
+ * The key omits `notification.kind`, so that an override that applies without its default still matches that default: it has
+ * the same name, but may be of another kind.
+ */
 function getReceiverKey({ notification, destination, config }: Rule): string {
   return [notification.name, destination, getReceiverAddress(config)].join("/");
 }
 
-function passesFilter(state: CoreState, cluster: ClusterRecord, { app, rule }: RoutedApp): boolean {
+/**
+ * False only if the rule's `when` rejects the app. It gets only the app, its stage and the installation, not a whole event, so it
+ * may fail to evaluate; the app is then kept. A rule without app events never sends an event per app, so it keeps all its apps.
+ */
+function mayPassCondition(state: CoreState, cluster: ClusterRecord, { app, rule }: RoutedApp): boolean {
   if (rule.when === null || !hasAppEvents(rule)) return true;
   const stage = getClusterStage(state, cluster, { target: rule.target, named: app.stage });
   const known = { app: buildAppData({ listed: [app] }).app, cluster: null, installation: rule.installation ?? "" };
   return rule.when.evaluate({ ...known, ...buildStageFields([stage]) }).kind !== "no";
 }
 
-/** The stage of the cluster itself, or of an app on it whose own name gives the stage `named`. */
+/** The stage of the cluster, or of an app on it. `named` is the stage that the app itself specifies (`AppIdentity.stage`). */
 export function getClusterStage(
   { stageResolvers, notifications }: CoreState,
   cluster: ClusterRecord,
