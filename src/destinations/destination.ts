@@ -15,7 +15,7 @@ export interface DestinationIo<Hosted extends HostedRepository = HostedRepositor
   readonly host: GitHost<Hosted>;
   /** The only HTTP client for webhooks (http/client). Never follows redirects, and limits the size of the response. */
   http(request: HttpRequest, signal: AbortSignal): Promise<HttpResponse>;
-  /** Reads a Secret with a GET on each use; throws `SecretMissingError`. Returns `maskedSecret` in commands that send nothing. */
+  /** Reads a Secret with a GET on each use; throws `SecretMissingError`. Returns `maskedSecret` in a dry run. */
   readSecret(reference: SecretReference, signal: AbortSignal): Promise<string>;
   now(): number;
   /** Runs `work` with exclusive access to the slot (one write at a time), and passes it the slot's cached content. */

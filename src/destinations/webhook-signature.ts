@@ -28,7 +28,8 @@ export async function createWebhookSigner(signing: WebhookSigning, secrets: Vali
   const keys: (Buffer | typeof maskedSecret)[] = [];
   for (const reference of [signing.current, signing.previous])
     if (reference !== null) keys.push(await secrets.read(reference, decodeSigningKey));
-  // A key is a string only in commands that send nothing. It is then the mask, which is shown in place of the signature.
+  // A key is a string only when a request is rendered without being sent. It is then the mask, which is shown in place of the
+  // signature.
   return (signed) => keys.map((key) => `v1,${typeof key === "string" ? key : sign(signed, key)}`).join(" ");
 }
 

@@ -31,9 +31,9 @@ const keyColumns: ReadonlySet<string> = new Set(["APP", "STAGE", versionColumn, 
 const movedPlaceholder = "see below";
 
 /**
- * A table as kubectl prints one, of at most `width`. An empty column is omitted. A column with the same value in every row is
- * replaced by one line below the table, unless scripts depend on it (`keyColumns`). Every text is reduced to one printable line,
- * so that no title can move the cursor or forge a row.
+ * A table as kubectl prints one, of at most `width`. An empty column is omitted. If there are several rows and the width is
+ * limited, a column with the same value in every row is replaced by one line below the table, unless scripts depend on it
+ * (`keyColumns`). Every text is reduced to one printable line, so that no title can move the cursor or forge a row.
  */
 export function formatTable(rows: readonly TableRow[], width: number): string {
   const all = rows.map(({ cells }) => Object.fromEntries(Object.entries(cells).map(([name, it]) => [name, toOneLine(it)])));

@@ -133,7 +133,7 @@ interface EmptyTarget {
  */
 function wasRepartitioned({ orphanedFor, rule: previous }: StreamState, { rule, hasLostObjects }: EmptyTarget): boolean {
   if (rule.target !== "" || orphanedFor === "vacant") return false;
-  // An orphan keeps the reason that it already has.
+  // A stream that is already "vacant" or "unreported" keeps that reason.
   if (orphanedFor === "unreported") return true;
   return previous === null ? !hasLostObjects : previous.targets.key !== rule.targets.key;
 }

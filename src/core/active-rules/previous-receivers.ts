@@ -112,7 +112,8 @@ function copyResolves(state: CoreState, head: HeadMessage, now: number): void {
   const kept: AlertedReceiver[] = [];
   const served: Rule[] = [];
   for (const receiver of stream.alerted ?? []) {
-    // If the same overrides configure both receivers, they can differ only because one of those Notifications was edited.
+    // If the same overrides configure both receivers, they can differ only because the default or one of those overrides was
+    // edited.
     const hasSameOverrides = getReceiverLevelsKey(receiver) === currentOverridesKey;
     // A chat has no alert to resolve. After an edit, nothing is sent to its previous address.
     const countsAsCurrent = hasSameOverrides && receiver.isMessageOnly === true;

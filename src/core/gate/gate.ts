@@ -131,7 +131,7 @@ function advanceTimer(gate: Gate, check: GateCheck, now: number): Gate {
     const tolerated = trackUnreadyPeriod(gate, check, now);
     return tolerated === null ? restartTimer(gate, { ...check, restart: "ill" }, now) : { ...gate, ...tolerated };
   }
-  // `dips` is undefined if there is no series, and null if the watches were interrupted during the series.
+  // `dips` is undefined if there is no series, and null if the watches were interrupted before they covered its `unconfirmed`.
   const dips = gate.dips && confirmUnreadySeries(gate.dips, observation);
   if (restart !== null || dips === null) return restartTimer(gate, { ...check, restart: restart ?? "ill" }, now);
   return { ...gate, dips, time: addHealthyTime(gate.time, observation, now) };
@@ -200,8 +200,8 @@ export function getNextGateCheckMs(gate: Gate, { rule, observation }: GateCheck)
 const checkinPollMaxMs = 15_000;
 
 /**
- * How often a gate that waits only for check-ins must read them; Infinity for any other gate. It must poll, because a punctual
- * check-in does not cause its GitRepos to be evaluated again (routine-checkin.ts).
+ * How often a gate must read check-ins, if one was missed or it waits only for them; Infinity for any other gate. It must poll,
+ * because a punctual check-in does not cause its GitRepos to be evaluated again (routine-checkin.ts).
  */
 export function getCheckinPollMs(gate: Gate, rule: Rule): number {
   const { time } = gate;

@@ -68,7 +68,7 @@ export class QueryDenials {
    */
   #getTimeoutMs(query: GitQuery, isForbidden: boolean): number {
     if (this.#accessible.has(getRepositoryKey(query.repository))) return limits.queryAgainMs;
-    // The repository was not found, as opposed to a missing permission.
+    // The host did not forbid the request: the repository was not found, or no account can reach it.
     if (!isForbidden) return giveUpAtOnce;
     return isDetailQuery(query) ? limits.queryAgainMs : firstOrderTimeoutMs;
   }

@@ -13,7 +13,7 @@ export function isRepeatedCommit({ rollout }: Message, { current }: Pick<Rollout
   return current.commit === rollout.key.commit && current.state !== "deploying" && current.state !== "waiting";
 }
 
-/** True if the commit itself has failed. Only a failure that began before the commit has `standingSinceMs`. */
+/** True if the commit itself has failed. A failure that it did not cause has `standingSinceMs`. */
 export function hasNewFailure({ failure }: Pick<MessageRollout, "failure">): boolean {
   return failure !== null && failure.standingSinceMs === undefined;
 }

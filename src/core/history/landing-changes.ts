@@ -74,7 +74,10 @@ export function toLastChange(landing: PullRequest): LastChange {
   return { ...(number !== 0 && { number }), commit: mergeCommit, title, author, url };
 }
 
-/** Why the landing no longer runs (see `RemovedPullRequest.by`); undefined if it runs, or is still deploying. */
+/**
+ * Why the landing no longer runs (see `RemovedPullRequest.by`); undefined if it runs, or is still open: deploying, failed or
+ * blocked.
+ */
 export function getRemovalReason(
   { state }: Pick<NamedPullRequest, "state">,
   { event }: Message,

@@ -15,9 +15,9 @@ import {
 import type { PastRollout, CommitDescription, RolloutHistory } from "./rollout-history.ts";
 import { getHistoryDetails } from "./update-rollouts.ts";
 
-// A rollout does not wait for a slow git host: it is stored with `pullRequestsPending` and incomplete lists of landings. Once the
-// host has responded, a later message lists the landings of all such rollouts together. This file distributes them: if #12 was
-// deployed with commit A and #14 with commit B, each goes to the rollout of its commit.
+// A rollout waits only briefly for a slow git host: it is stored with `pullRequestsPending` and incomplete lists of landings.
+// Once the host has responded, a later message lists the landings of all such rollouts together. This file distributes them: if
+// #12 was deployed with commit A and #14 with commit B, each goes to the rollout of its commit.
 
 /** Adds the pull requests that the git host identified late to the rollouts that added or removed them. */
 export function addLateLandings(history: RolloutHistory, message: Message): RolloutHistory {

@@ -31,7 +31,7 @@ export function updateRollouts(before: PriorState, message: Message): readonly P
   const subject = isNewRollout ? createRollout(message, prior.rollouts) : newest;
   const rest = isNewRollout ? endNewestRollout(prior.rollouts, message) : older;
   const { phase, key } = message.rollout;
-  // The details of a deployed rollout (title, versions and landings) are final.
+  // A deployed rollout takes no more details here. Only `addLateLandings` and `updateVersions` may still complete them.
   const wasAlreadyDeployed = !isNewRollout && subject.deployedMs !== undefined;
   // A newer commit that has no outcome may yet turn out to be a rollout of its own.
   const isUndecidedCommit = subject.commit !== key.commit && phase === "deploying";
@@ -71,7 +71,7 @@ function beginsRollout(message: Message, { newest, landings }: { newest: PastRol
   if (change === undefined && rollout.changed && rollout.phase !== "deploying") return true;
   // Only a descendant commit can finish a rollout. Otherwise a change that was removed before it ran would count as deployed.
   if (newest.deployedMs === undefined) return getRolledBackFrom(message) !== "" || (relation !== "ahead" && relation !== "same");
-  // The lists of a deployed rollout are final, so a success that adds or removes landings needs a rollout of its own.
+  // A deployed rollout takes no landings of later commits, so a success that adds or removes landings needs a rollout of its own.
   return rollout.phase === "ready" && landings.added.length + landings.removed.length > 0;
 }
 

@@ -128,17 +128,17 @@ export function markEntriesBlocked(ledger: Ledger, failures: BlockingFailures, n
 
     const { commit, ms, ready, total, offline, preexistingSinceMs, hasOpenChange, bundle } = blocking;
     const failure = needsOwnFailure ? bundle?.failure && { ...bundle.failure, isDrift: undefined } : undefined;
-    const blocked = { commit, ms, ready, total, offline, status: "heldUp", failure } as const;
+    const blocked = { commit, ms, ready, total, offline, status: "heldUp" } as const;
     // The failure is older than Fleet's commit, so no landing is named as the blocker.
     if (preexistingSinceMs !== undefined) {
       const mayBeBrokenToo = hasOpenChange && bundles === undefined;
-      return setEntryState(entry, { ...blocked, hasFailed: mayBeBrokenToo || state.hasFailed }, ledger.version + 1);
+      return setEntryState(entry, { ...blocked, hasFailed: mayBeBrokenToo || state.hasFailed, failure }, ledger.version + 1);
     }
     // The failure is new. It blocks only the entries that may have changed the target, and they name the failed entries.
     if (!mayHaveChanged(entry)) return entry;
     const blockers = failed.filter((it) => !isPerBundle || sharesBundle(it, entry));
     const by = listOtherEntryNames(entry, blockers, numberPrefix);
-    return setEntryState(entry, { ...blocked, hasFailed: state.hasFailed, by }, ledger.version + 1);
+    return setEntryState(entry, { ...blocked, hasFailed: state.hasFailed, by, failure }, ledger.version + 1);
   });
 }
 

@@ -55,7 +55,7 @@ export interface CountedHash {
 /** A change with more lines is traced by a sample of its lines, and by one hash for each of its files. */
 export const traceHashesMax = 32;
 export const allFilesKey = "*";
-/** A trace with this hash can never be "whole" again. */
+/** No later diff can make a trace with this hash "whole" again. */
 export const unknownMarker: CountedHash = { key: allFilesKey, delta: 1, remaining: 0 };
 
 /** The trace of a change in its own commit. `diff` is null if it is not known. `isCarried`: it was made on another branch. */

@@ -32,7 +32,8 @@ export function recordUnhealthyBundles(ledger: Ledger, { byName }: TargetBundles
   return mapEntries(ledger, (entry) => {
     const { state, bundles, impact, unhealthyBundles: recorded = [] } = entry;
     if (!isEntryOpen(state) || impact !== "own" || isEntryAbsent(entry)) return entry;
-    // The clusters do not have the lines of a change that is overwritten, or that a failed Job blocks, so it is not the cause.
+    // The clusters do not have the lines of a change that is overwritten, or that a failed Job blocks and that has no list of
+    // bundles, so it is not the cause.
     if (isOverwritten(entry) || (state.jobError !== undefined && bundles === undefined)) return entry;
     // An entry without a list of bundles counts for the GitRepo's only bundle, or else for each bundle with a new problem.
     const isChangedByEntry = (it: TargetBundle) =>

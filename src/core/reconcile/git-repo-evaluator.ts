@@ -172,7 +172,8 @@ export class GitRepoEvaluator {
       { repository: parseRepository(repo), branch },
       { now, notBeforeMs },
     );
-    // The host has not responded yet. With a head, the memory changes, so the clusters are evaluated again without the caches.
+    // The host has not responded yet, or cannot be queried. With a head, the memory changes, so the clusters are evaluated again
+    // without the caches.
     if (head === null) return evaluations;
     recordBranchHead(memory, head);
     this.#sharedCaches.clear();

@@ -84,7 +84,8 @@ function getGitRepoOutages(state: CoreState, uid: string, now: number): GitRepoO
 function collectOutages({ deployments, bundlesByName, trackedMs }: RolloutMemory): GitRepoOutages {
   const all = [...deployments.values()].flatMap((it) => {
     const sinceMs = getDownSinceMs(it, trackedMs);
-    // Content is new if a commit has changed it, it has not been healthy since, and it had no problem before that commit.
+    // Content is new if a commit has changed it, it has not been steadily healthy since, and it had no problem before that
+    // commit.
     const isNewContent = it.changedBy !== "" && !it.hasRun && it.earlier === null;
     return sinceMs === Infinity ? [] : { bundle: it.bundleName, cluster: getClusterKey(it), sinceMs, hasRun: !isNewContent };
   });

@@ -101,7 +101,7 @@ function parsePager({ notifications }: CoreState, stream: StreamState, { pager }
   if (pager === undefined) return undefined;
   const { notification, destination, gitRepoNamespace: namespace } = stream.identity;
   const { kind, name } = notification;
-  // A tenant could have forged the stored fields, so they are never parsed as a ClusterNotification.
+  // A tenant could have forged the stored fields, so they are parsed as a ClusterNotification only in the platform's namespaces.
   if (kind === "ClusterNotification" && !isPlatformNamespace(namespace)) return undefined;
   const spec = { destinations: [{ ...pager, name: destination }] };
   // A ClusterNotification names the namespace of each Secret, and a Notification or an override does not.

@@ -89,7 +89,8 @@ function hasSameStageInputs(before: FleetRecord | undefined, after: FleetRecord 
   // A Job is created and deleted with each commit, and does not affect stages.
   if (before === undefined || after === undefined) return (before ?? after)?.kind === "Job";
   if (before.kind === "Bundle" && after.kind === "Bundle") return isSameValue(before.stageTargets, after.stageTargets);
-  // Of the other kinds, only an edited ClusterGroup can change a stage.
+  // Of the other kinds, only an edited ClusterGroup invalidates the entry here. `get` detects a GitRepo's new stage by its
+  // `names`.
   if (before.kind !== "Cluster" || after.kind !== "Cluster") return after.kind !== "ClusterGroup";
   return before.displayName === after.displayName && isSameValue(before.labels, after.labels);
 }

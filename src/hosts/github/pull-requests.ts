@@ -112,7 +112,7 @@ async function addBranchCommits(github: GitHubContext, commits: readonly FoundCo
     const response = number === null ? null : responses[`p${number}`];
     if (!response) return it;
     const ownCommits = response.commits.nodes
-      .flatMap((node) => node?.commit ?? [])
+      .flatMap((node) => (node ? [node.commit] : []))
       .map(({ oid, message, parents }) => ({ sha: oid, message, parents: parents.nodes.map((parent) => parent.oid) }));
     return { ...it, ownCommits };
   });

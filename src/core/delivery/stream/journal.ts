@@ -28,7 +28,7 @@ export interface SeenCommit {
   /** The observed result. "degraded": the commit ran, and has failed since. */
   readonly outcome: "open" | "ran" | "degraded" | "failed";
   /**
-   * What the receiver shows for the commit. "": no message was ever intended · unknown: a message may have arrived · ended: the
+   * What the receiver shows for the commit. "": no message is recorded · unknown: a message may have arrived · ended: the
    * commit's own outcome.
    */
   readonly shows: "" | "unknown" | "pending" | "ended" | CommitResult["result"];
@@ -68,7 +68,7 @@ export function isQuietJournalStep(before: Journal, after: Journal): boolean {
   return after.commits.every((it) => isQuiet(it) || before.commits.includes(it));
 }
 
-/** True if no message was intended for the commit, and it has not failed, ended a failure or changed anything so far. */
+/** True if the journal records no message for the commit, and it has not failed, ended a failure or changed anything so far. */
 function isQuiet({ shows, change, outcome, isRecovery }: SeenCommit): boolean {
   if (shows !== "" || change === "some" || isRecovery === true) return false;
   return outcome === "open" || (outcome === "ran" && change === "none");

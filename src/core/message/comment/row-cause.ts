@@ -16,8 +16,8 @@ import { formatCauseFirst } from "../sentences/cause-first.ts";
 import { parseFailureMessage } from "../../released/cause.ts";
 
 // Builds the cause that a comment quotes below its first line. Rows whose causes differ only in details share one note, which
-// shows what they have in common. In a `Sentence` here, the prefix has the counts, such as `2/5 clusters ready`, and is "" if
-// there are none. `cause.seenOn` is the cluster whose Pods showed the cause.
+// shows what they have in common. In a `Sentence` here, the prefix describes a wait, usually by counts such as `2/5 clusters
+// ready`. It is "" for a failure, or if there is only a cause. `cause.seenOn` is the cluster whose Pods showed the cause.
 
 /** Why the row fails or waits, as plain text; undefined if the row has not failed and has no reason for waiting. */
 export function describeRowCause(row: CommentRow): string | undefined {

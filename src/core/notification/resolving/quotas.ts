@@ -60,7 +60,7 @@ function listQuotas(own: Notification): readonly Quota[] {
   };
   if (!hasOwnName(own)) return [namespaceQuota];
   const selectionQuota = {
-    // All overrides for the whole workspace share one key, however they spell their selection.
+    // All overrides of one default for the whole workspace share one key, however they spell their selection.
     key: key + JSON.stringify([getFamilyName(own), selectsAllGitRepos(own) || [spec.gitRepos, spec.helmOps]]),
     max: limits.equalOverridesMax,
     path: ["spec", "gitRepos"],

@@ -61,7 +61,7 @@ export function buildClusterReceivers(
     const subscribed = all.filter((it) => [...it.events].some(isClusterEvent));
     for (const [name, rules] of Map.groupBy(subscribed, (it) => it.destination)) {
       const receivers = byDestination.get(name) ?? [];
-      // An earlier receiver already sends these events to the same address.
+      // An earlier receiver already has the same destination, targets and address, whichever cluster events it lists.
       if (rules.every((it) => served.has(getReceiverKey(it)))) continue;
       const hasWorkspaceReceiver = receivers[0]?.override === "";
       if (hasWorkspaceReceiver && !rules.some(wantsOwnClusters)) continue;

@@ -84,7 +84,10 @@ function buildRemovalChange(before: RecordInStream, { isUninstalled }: { readonl
 interface StreamClosure {
   readonly stream: StreamState;
   readonly rule: Rule | null;
-  /** removed: the GitRepo is deleted. vacant: it has no cluster in the target. unreported: the destination or target is gone. */
+  /**
+   * removed: the GitRepo is deleted. vacant: it has no cluster in the target, or the rule is gone and a pager still waits for its
+   * resolve. unreported: the destination or target is gone.
+   */
   readonly reason: "removed" | "vacant" | "unreported";
 }
 

@@ -101,7 +101,8 @@ export class BatchWindow {
   isDue(batch: ChangeBatch, { awaitsDetails }: { readonly awaitsDetails: boolean }): boolean {
     const { event, changes, expected } = batch;
     const isUrgent = event === "AppFailed" || event === "AppWarning";
-    // A problem waits for the expected apps only if they are so many that they would share an alert.
+    // A problem waits for other apps only if they are so many that they would share an alert. A warning also waits briefly for
+    // its own app's other stages.
     const awaitsOthers = expected.length > 0 && (!isUrgent || isMassFailure(batch));
     const isComplete = !awaitsDetails && !awaitsOthers && changes.every((it) => it.timing === "due");
     const isOfSameApp = (other: AppChange) => changes.some((it) => it.after.identity.bundle === other.after.identity.bundle);

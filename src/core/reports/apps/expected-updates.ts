@@ -116,7 +116,7 @@ function listPossibleUpdates({ bundle, context }: AppInstance): readonly Possibl
   const isHealthyEverywhere = clusters.every((it) => it.okMs !== Infinity);
   const mayFail = hasSymptom || (isUnderWay && !isHealthyEverywhere);
   const hasNewProblem = bundle.problem?.isPreexisting === false;
-  // An app that has already failed is reported again only for new content, or if the failure has spread.
+  // For an app that has already failed, another AppFailed is expected only for new content, or if the failure has spread.
   const isNewFailure = () => reported?.failure === undefined || isUnderWay || hasSpread(reported.failure, bundle, unhealthyCount);
   const table: readonly (readonly [AppEvent, boolean])[] = [
     [getDeployedEvent(context), isUnderWay && !hasNewProblem],

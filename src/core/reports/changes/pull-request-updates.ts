@@ -44,7 +44,7 @@ export function hasLedgerUpdates({ rule, rollout, ledger, received }: UpdateSour
   if (rollout.phase === "deploying" && !hasAppScope(rule))
     return keepsRow && ledger.entries.some((it) => it.version > received.reportedVersion && hasOwnOutcome(it));
   if (rollout.phase === "failed" && !showsEntryStatus(rule)) return false;
-  // A webhook lists a pull request only once, with its first success, so later states are no update for it.
+  // A webhook's success lists a pull request only once, at its first success, so later states are no update for it.
   const getVersion = (it: Entry) => (repeatsMessage ? (it.firstSuccess?.version ?? 0) : it.version);
   return ledger.entries.some((it) => getVersion(it) > received.reportedVersion && it.impact === "own" && isEntryReportable(it));
 }

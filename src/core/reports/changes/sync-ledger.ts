@@ -47,7 +47,8 @@ function resetToRunningCommit(ledger: Ledger, { runs }: Journal): Ledger {
 
 /**
  * Converts pushes into the pull requests that the host linked late. The links are read from a cache, which is empty after a
- * restart. `isRecent` has the host queried again, and is set only for a recent push at the ledger's commit.
+ * restart. `isRecent` has the host queried again, and is set only for a push at the ledger's commit that is still open, or got
+ * its state recently at the ledger's commit.
  */
 function linkLateLandings(ledger: Ledger, { graph, now }: LedgerContext): Ledger {
   return ledger.entries.reduce((linked, { number, commit, state }) => {

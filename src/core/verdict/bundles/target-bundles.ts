@@ -38,7 +38,8 @@ function summarizeBundles({ scope, timer, findings, rollout: { phase, failure } 
   const present = [...view.bundles.values()].filter((it) => !it.deleting);
   const isPartial = memory.writtenMs !== Infinity && failure?.kind === "job";
   const isWritten = isPartial || (memory.appliedMs !== Infinity && present.every((it) => isBundleLabelled(it, scope)));
-  // Rule A (ready-rule.ts) covers the Job and the confirming poll. A failed Job does not count against the Bundles that it wrote.
+  // Part "A" of the reason codes covers the Job and the commit's confirmation. A failed Job does not count against the Bundles
+  // that it wrote.
   const isConfirmed =
     isWritten && findings.rolloutReasons.every(({ code }) => code === "JobFailed" || reasonCodes[code].part !== "A");
   // `hasPassed` schedules another evaluation. That is skipped while a GitRepo deploys one bundle, equal on all clusters.

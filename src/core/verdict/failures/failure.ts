@@ -8,7 +8,10 @@ interface FailureFacts {
   readonly kind: "job" | "accepted" | "bundle" | "cluster" | "deadline" | "repository";
   /** The explanation for people, from Fleet's own message; truncated and untrusted. */
   readonly message: string;
-  /** At most `limits.listedClustersMax` entries, sorted by name; `ClusterCounts.failed` has the count. */
+  /**
+   * At most `limits.listedClustersMax` entries: new problems first, then by severity, then by name; `ClusterCounts.failed` has
+   * the count.
+   */
   readonly clusters: readonly ClusterFailure[];
   /** The first few bundles that a failed Job had already deleted. */
   readonly uninstalled?: readonly string[];

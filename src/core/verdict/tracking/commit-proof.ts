@@ -5,8 +5,8 @@ import type { JobMemory } from "./track-jobs.ts";
 import type { PollMemory } from "./track-polls.ts";
 
 /**
- * The fields of `RolloutMemory` that show that Fleet has applied the commit, and that its Job cloned no other commit. Every attempt
- * has to prove both again. Only this file sets them. A time is Infinity while its condition is not true.
+ * The fields of `RolloutMemory` that show that Fleet has applied the commit, and that its Job cloned no other commit. Every
+ * attempt has to prove both again. Only this file changes them. A time is Infinity while its condition is not true.
  */
 export type CommitProof = Readonly<MutableProof>;
 

@@ -3,7 +3,7 @@ import { getRelapseWindowMs, getRunningSinceMs } from "./health.ts";
 
 /**
  * Since when a bundle is down on a cluster; Infinity if it runs, or only waits. The rounds of a crash loop count as if they had
- * no gap: after two outages of 1 min each (`unhealthyMs`), the third counts as having begun 2 min earlier than it did.
+ * no gap: after two outages of 1 min each (`unhealthyMs`), the third counts as having begun at least 2 min earlier than it did.
  */
 export function getDownSinceMs({ health, symptom, earlier }: Assignment, now: number): number {
   const { hasRelapsed, unhealthyMs, brokenMs, codeMs } = health;

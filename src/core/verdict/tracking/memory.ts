@@ -14,7 +14,7 @@ import { type CommitProof, noCommitProof, resetCommitProof, updateWrittenTimes }
 
 /**
  * The memory of a GitRepo's current rollout: times and observations that cannot be read again. It is independent of any
- * Notification's settings. Each field is set only by the file that declares it: this one or commit-proof.ts. Times are
+ * Notification's settings. Each field is changed only by the file that declares it: this one or commit-proof.ts. Times are
  * milliseconds since the epoch; Infinity means that the condition is not true.
  */
 export type RolloutMemory = Readonly<MutableMemory> & CommitProof;
