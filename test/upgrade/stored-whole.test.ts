@@ -52,7 +52,11 @@ function withPlainLists(json: string): string {
 
 /** The unpacked journal, with the names of the stored format. */
 function toStoredNames({ commits, reflog, ...fields }: Journal): object {
-  const turns = commits.map((it) => ({ ...it, outcome: it.outcome === "degraded" ? "ill" : it.outcome }));
+  const turns = commits.map(({ isSkipped, ...it }) => ({
+    ...it,
+    isLeftOut: isSkipped,
+    outcome: it.outcome === "degraded" ? "ill" : it.outcome,
+  }));
   return { ...fields, turns, visits: reflog };
 }
 

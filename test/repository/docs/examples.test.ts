@@ -82,7 +82,7 @@ test("webhooks.md: the receiver's code drops duplicate and late messages", async
 });
 
 test("every code block names its language", () => {
-  const known = new Set(["sh", "yaml", "json", "jsonl", "text", "markdown", "js", "ts"]);
+  const known = new Set(["diff", "sh", "yaml", "json", "jsonl", "text", "markdown", "js", "ts"]);
   const others = blocks.filter(({ info, file }) => !known.has(info.split(" ")[0] ?? "") && file !== "docs/architecture.md");
   expect(others.map(({ file, line, info }) => `${file}:${line}: ${info}`)).toEqual([]);
 });
