@@ -35,7 +35,7 @@ const unhealthy = "❌ pay 1 is degraded in prod";
 const recovered = "✅ pay 1 has recovered in prod";
 
 /**
- * The rows of the guide's table "Who hears what". Each ends with a healthy fleet. who-hears.test.ts runs them for the presets,
+ * The rows of the guide's table "Who is notified". Each ends with a healthy fleet. who-hears.test.ts runs them for the presets,
  * and test/e2e/who-is-paged.test.ts for Prometheus and Alertmanager.
  */
 export const rows: Readonly<Record<string, readonly Step[]>> = {
