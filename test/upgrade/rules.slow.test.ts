@@ -25,7 +25,30 @@ async function releasedResolver(): Promise<typeof resolveRules> {
   onTestFinished(() => rmSync(folder, { recursive: true }));
   execFileSync("sh", ["-c", `git archive ${release} src/core package.json | tar -xC "$0"`, folder], { cwd: root });
   symlinkSync(join(root, "node_modules"), join(folder, "node_modules"));
-  return (await import(/* @vite-ignore */ join(folder, "src/core/notification/resolving/resolve.ts"))).resolveRules;
+  const released = await import(/* @vite-ignore */ join(folder, "src/core/notification/resolving/resolve.ts"));
+  return (...args) => toCurrentNames(released.resolveRules(...args));
+}
+
+/** The resolution of 0.4.0, whose methods and fields have other names. */
+interface ReleasedResolution extends RuleResolution {
+  readonly rulesOf: RuleResolution["getRules"];
+  readonly clusterRulesOf: RuleResolution["getClusterRules"];
+  readonly finestTargetsOf: RuleResolution["getFinestTargets"];
+  readonly stageSourcesOf: RuleResolution["getStageSources"];
+}
+
+function toCurrentNames(released: ReleasedResolution): RuleResolution {
+  const renameRule = (rule: Rule): Rule => {
+    const { written, ...targets } = rule.targets as Rule["targets"] & { written?: Rule["targets"]["configured"] };
+    return { ...rule, targets: { ...targets, configured: written } as Rule["targets"] };
+  };
+  return {
+    ...released,
+    getRules: (it) => ({ ...released.rulesOf(it), rules: released.rulesOf(it).rules.map(renameRule) }),
+    getClusterRules: (it) => released.clusterRulesOf(it).map(renameRule),
+    getFinestTargets: (it) => released.finestTargetsOf(it),
+    getStageSources: (it) => released.stageSourcesOf(it),
+  };
 }
 
 /** Randomly sets each field to one of its values. */
