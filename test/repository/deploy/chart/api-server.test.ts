@@ -109,11 +109,14 @@ test("Rancher's untouched form gives a new install the recommended settings, and
 
 test("the form does not switch an install that has the old defaults", async () => {
   await deploy(earlier, {});
-  const readGeneration = () => kubectl("get deployment signalman --output=jsonpath={.metadata.generation}");
-  const generation = await readGeneration();
+  // The upgrade changes the image's tag, and must change nothing else in the Pod.
+  const readPodSpec = async () =>
+    (await kubectl("get deployment signalman --output=jsonpath={.spec.template.spec}")).replace(/(?<=signalman:)[\d.]+/, "TAG");
+  const podSpec = await readPodSpec();
+  expect(podSpec).toContain("signalman:TAG");
   for (const installed of [{}, untouchedFormValues()]) {
     expect(await deploy(chartFolder, untouchedFormValues(installed))).toContain("--set recommended=byApp");
-    expect([await readGeneration(), await readsAllSecrets()]).toEqual([generation, true]);
+    expect([await readPodSpec(), await readsAllSecrets()]).toEqual([podSpec, true]);
   }
 });
 
