@@ -54,8 +54,8 @@ test.each(layoutNames)("ten times the overrides by %s cost `run` at most twelve 
   const [small, large] = [await countRun(few, layout), await countRun(many, layout)];
   for (const phase of ["start", "edit", "editAll"] as const) expect(large[phase].all / small[phase].all, phase).toBeLessThan(12);
   expect(Object.values(small.start.costly)).not.toContain(0);
-  // The first rules of an override without a GitRepo are settled for each report.
-  const { settle: _settle, ...others } = small.edit.costly;
+  // The first rules of an override without a GitRepo are resolved for each report.
+  const { resolveForGitRepo: _resolveForGitRepo, ...others } = small.edit.costly;
   expect(large.edit.costly).toMatchObject(layout === "missing GitRepo" ? others : small.edit.costly);
 });
 
