@@ -1,3 +1,4 @@
+import { getErrorMessage } from "../core/text/error-message.ts";
 import { toOneLine } from "../core/text/one-line.ts";
 import { KubernetesError } from "../kubernetes/kubernetes-error.ts";
 import { MissingGitRepoError } from "./missing-git-repo-error.ts";
@@ -27,7 +28,7 @@ export function describeClusterError(error: unknown, remedies: RemedyOverrides =
   } = remedies;
   if (error instanceof MissingGitRepoError) return appendCode("GitRepoMissing", error.message);
   if ((error as { name?: unknown }).name === "AbortError") return interruptedMessage;
-  if (!(error instanceof KubernetesError)) return toOneLine(error instanceof Error ? error.message : String(error));
+  if (!(error instanceof KubernetesError)) return toOneLine(getErrorMessage(error));
   const { status, reason, message } = error;
   if (reason === "Aborted") return interruptedMessage;
   // The message already includes the remedy.

@@ -52,7 +52,3 @@ export function defineCommand(
     }
   };
 }
-
-export function getErrorMessage(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
-}

@@ -5,8 +5,9 @@ import { Narrator } from "../../simulator/story/narrator.ts";
 import { keepBusy } from "../../simulator/story/opening-steps.ts";
 import { playStory } from "../../simulator/story/play-story.ts";
 import { Promises } from "../../simulator/story/promises.ts";
+import { getErrorMessage } from "../core/text/error-message.ts";
 import { type DemoEnvironment, startDemoEnvironment } from "./demo/start-environment.ts";
-import { type CommandContext, defineCommand, getErrorMessage } from "./command.ts";
+import { type CommandContext, defineCommand } from "./command.ts";
 
 /** Most steps of the story take about 3 s. A step that takes this long is stuck. */
 const stepTimeoutMs = 60_000;

@@ -1,10 +1,11 @@
+import { getErrorMessage } from "../core/text/error-message.ts";
 import { toOneLine } from "../core/text/one-line.ts";
 import { readNotificationFiles } from "./check/read-notifications.ts";
 import { assumeSecretValues } from "./replay/assumed-secrets.ts";
 import { readCommits, readRecording } from "./replay/recording.ts";
 import { replayRecording } from "./replay/replay-recording.ts";
 import { describeUnusedNotifications } from "./replay/unsent-reasons.ts";
-import { type CommandContext, defineCommand, getErrorMessage } from "./command.ts";
+import { type CommandContext, defineCommand } from "./command.ts";
 
 /**
  * `replay FILE… --notification N`: plays recordings under a virtual clock and prints every request that would be sent, one JSON

@@ -1,4 +1,5 @@
 import { once } from "node:events";
+import { getErrorMessage } from "../core/text/error-message.ts";
 import { toOneLine } from "../core/text/one-line.ts";
 import { systemClock } from "../clock/system-clock.ts";
 import { createLog, type Log } from "../telemetry/log.ts";
@@ -7,7 +8,7 @@ import { redactSecrets } from "../secrets/redact-secrets.ts";
 import { waitForFolderChange } from "./run/folder-change.ts";
 import { resolveGitHubAccess } from "./run/github-access.ts";
 import { startSignalman } from "./run/start-signalman.ts";
-import { defineCommand, getErrorMessage } from "./command.ts";
+import { defineCommand } from "./command.ts";
 
 /**
  * `run`: the watcher and the GitHub App in one process, until SIGTERM. Exit codes: 0; 1 cannot start; 2 invalid settings.

@@ -10,6 +10,7 @@ import type { Send } from "../core/delivery/stream/effect.ts";
 import { getPublicStreamKey } from "../core/delivery/stream/cleanup-identity.ts";
 import type { HostAccount } from "../core/destination/account.ts";
 import { parseRepository } from "../core/git/parse-repository.ts";
+import { getErrorMessage } from "../core/text/error-message.ts";
 import type { DestinationIo, Instance } from "../destinations/destination.ts";
 import { sendToDestination } from "../hosts/index.ts";
 import type { Clock } from "../clock/clock.ts";
@@ -196,8 +197,4 @@ function toSaveInput({ namespace, name }: { namespace: string; name: string }, r
     case "failed":
       return { kind: "saveFailed", namespace, name, reason: result.reason };
   }
-}
-
-function getErrorMessage(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

@@ -2,8 +2,9 @@ import { hash } from "node:crypto";
 import type { KubeConfig } from "@kubernetes/client-node/dist/config.js";
 import { Agent, type Dispatcher } from "undici";
 import type { Clock } from "../clock/clock.ts";
+import { getErrorMessage } from "../core/text/error-message.ts";
 import { findClosestMatch } from "../core/text/suggest.ts";
-import { KubernetesError, toErrorMessage } from "./kubernetes-error.ts";
+import { KubernetesError } from "./kubernetes-error.ts";
 import { readKubeconfig } from "./read-kubeconfig.ts";
 
 /** Tokens and certificates are read again this often (client-go: a minute), and after a 401. */
@@ -31,7 +32,7 @@ export async function loadCredentials(paths: string, clock: Clock, contextName =
   try {
     config = await readKubeconfig(paths);
   } catch (error) {
-    throw newCredentialsError(`the kubeconfig cannot be read: ${toErrorMessage(error)}`);
+    throw newCredentialsError(`the kubeconfig cannot be read: ${getErrorMessage(error)}`);
   }
   if (contextName !== "") useContext(config, contextName);
   const cluster = config.getCurrentCluster();
@@ -113,7 +114,7 @@ export class KubernetesCredentials {
     try {
       await this.#config.applySecurityAuthentication(context as unknown as RequestContext);
     } catch (error) {
-      throw newCredentialsError(toErrorMessage(error), this.#remedy);
+      throw newCredentialsError(getErrorMessage(error), this.#remedy);
     }
     if (created !== null) this.#replaceDispatcher(created);
     return { headers, dispatcher: this.#customDispatcher ?? this.#defaultDispatcher };

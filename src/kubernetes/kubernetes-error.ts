@@ -1,3 +1,5 @@
+import { getErrorMessage } from "../core/text/error-message.ts";
+
 /** The details of a failed request. */
 export interface KubernetesFailure {
   /** The HTTP status. 0 means no response, so it is unknown whether a write took effect. */
@@ -53,9 +55,5 @@ export function nullIfNotFound(error: unknown): null {
 export function asKubernetesError(error: unknown): KubernetesError {
   return error instanceof KubernetesError
     ? error
-    : new KubernetesError({ status: 0, reason: "Defect", message: toErrorMessage(error) });
-}
-
-export function toErrorMessage(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
+    : new KubernetesError({ status: 0, reason: "Defect", message: getErrorMessage(error) });
 }

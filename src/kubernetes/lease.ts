@@ -1,7 +1,8 @@
 import type { Clock } from "../clock/clock.ts";
+import { getErrorMessage } from "../core/text/error-message.ts";
 import type { KubernetesClient } from "./client.ts";
 import { Deadline } from "../clock/deadline.ts";
-import { KubernetesError, hasStatus, toErrorMessage, nullIfNotFound } from "./kubernetes-error.ts";
+import { KubernetesError, hasStatus, nullIfNotFound } from "./kubernetes-error.ts";
 import { isLeaseFree, type LeaseObject, buildLeaseObject, type ObservedLease, observeLease } from "./lease-object.ts";
 import { pause } from "../clock/pause.ts";
 import { toResourcePath } from "./resource-path.ts";
@@ -253,7 +254,7 @@ export class Lease {
 
   #report(error: unknown): void {
     const { code, message } =
-      error instanceof KubernetesError ? error : { code: "LeaseNotReached", message: toErrorMessage(error) };
+      error instanceof KubernetesError ? error : { code: "LeaseNotReached", message: getErrorMessage(error) };
     if (code === this.#lastProblemCode || this.#stopping.signal.aborted) return;
     this.#lastProblemCode = code;
     this.#options.onProblem({ code, message: `Lease ${this.#options.namespace}/${this.#options.name}: ${message}` });

@@ -1,6 +1,7 @@
 import type { FleetObjectKind } from "../core/fleet/record.ts";
+import { getErrorMessage } from "../core/text/error-message.ts";
 import type { KubernetesClient } from "./client.ts";
-import { hasStatus, toErrorMessage } from "./kubernetes-error.ts";
+import { hasStatus } from "./kubernetes-error.ts";
 import { probeList } from "./list-each.ts";
 import { listFleetKinds } from "./watch-fleet.ts";
 
@@ -15,7 +16,7 @@ export async function findMissingKinds(
   const missing = new Map<FleetObjectKind, string>();
   for (const { kind, resource } of listFleetKinds().filter((it) => it.isOptional)) {
     await probeList(client, resource, signal).catch((error: unknown) => {
-      if (hasStatus(error, 403) || hasStatus(error, 404)) missing.set(kind, toErrorMessage(error));
+      if (hasStatus(error, 403) || hasStatus(error, 404)) missing.set(kind, getErrorMessage(error));
     });
   }
   return missing;

@@ -1,7 +1,8 @@
 import { limits } from "../core/limits.ts";
 import type { Clock } from "../clock/clock.ts";
+import { getErrorMessage } from "../core/text/error-message.ts";
 import type { KubernetesClient, KubernetesQuery } from "./client.ts";
-import { type KubernetesError, asKubernetesError, toErrorMessage } from "./kubernetes-error.ts";
+import { type KubernetesError, asKubernetesError } from "./kubernetes-error.ts";
 import { listPages } from "./list-each.ts";
 import { OpenWatch } from "./open-watch.ts";
 import { pause } from "../clock/pause.ts";
@@ -72,7 +73,7 @@ export class Reflector<Record> {
       project: options.project,
       onChange: options.onChange,
       stats: this.stats,
-      onCallbackError: (code, error) => this.#problems.reportObjectError(code, toErrorMessage(error)),
+      onCallbackError: (code, error) => this.#problems.reportObjectError(code, getErrorMessage(error)),
     });
     const { promise, resolve } = Promise.withResolvers<boolean>();
     this.synced = promise;

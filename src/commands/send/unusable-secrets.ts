@@ -1,9 +1,10 @@
 import { projectObject } from "../../core/fleet/project.ts";
 import { getRuleAuthor, type Rule } from "../../core/notification/rule.ts";
 import { getSecretNeed } from "../../core/state/secret-needs.ts";
+import { getErrorMessage } from "../../core/text/error-message.ts";
 import { UserReader, forbidden } from "../../kubernetes/install/user-reader.ts";
 import { resources } from "../../kubernetes/resources.ts";
-import { type CommandContext, getErrorMessage } from "../command.ts";
+import type { CommandContext } from "../command.ts";
 import { chooseInstall } from "../doctor/choose-install.ts";
 import type { DoctorFinding } from "../doctor/finding.ts";
 import { RemedyBuilder } from "../doctor/remedies.ts";

@@ -1,5 +1,6 @@
 import { parse, parser, parseWithoutProcessing } from "handlebars/dist/cjs/handlebars/compiler/base.js";
 import { limits } from "../limits.ts";
+import { getErrorMessage } from "../text/error-message.ts";
 import { maskClosingBraces, findUnusedCharacter } from "./closing-braces.ts";
 import { toOneLine } from "../text/one-line.ts";
 import { type ParsedTemplate, readHandlebarsTree } from "./read-tree.ts";
@@ -100,7 +101,7 @@ function findTooDeepNode(tree: hbs.AST.Program): TextPosition | null {
 
 /** Reads the position from Handlebars' message: "Parse error on line 3:\n…\nExpecting …, got …" or "… doesn't match … - 3:4". */
 function toSyntaxProblem(error: unknown): TemplateProblem {
-  const text = error instanceof Error ? error.message : String(error);
+  const text = getErrorMessage(error);
   const atEnd = / - (\d+):(\d+)$/.exec(text);
   if (atEnd !== null) {
     const message = `${toOneLine(text.slice(0, atEnd.index))}.`;

@@ -1,4 +1,5 @@
 import { limits } from "../../core/limits.ts";
+import { getErrorMessage } from "../../core/text/error-message.ts";
 import { truncate } from "../../core/text/truncate.ts";
 import { toOneLine } from "../../core/text/one-line.ts";
 import { SecretMissingError } from "../../secrets/secret-missing-error.ts";
@@ -76,6 +77,6 @@ export function listErrorCauses(error: unknown): readonly Error[] {
 
 /** The error as one line. An HTML error page from a proxy in front of the host is not useful, so it is not quoted. */
 export function formatHostError(error: unknown): string {
-  const text = toOneLine(error instanceof Error ? error.message : String(error));
+  const text = toOneLine(getErrorMessage(error));
   return text.startsWith("<") ? "an HTML page instead of an API response" : truncate(text, limits.hostReasonMax);
 }

@@ -4,6 +4,7 @@ import { sanitizeText } from "../../core/fleet/raw-value.ts";
 import { getClusterKey } from "../../core/fleet/record-key.ts";
 import { normalizeVersions } from "../../core/fleet/version.ts";
 import { limits } from "../../core/limits.ts";
+import { getErrorMessage } from "../../core/text/error-message.ts";
 import { selectBestFinding, findPodCause } from "../../core/workloads/pod-cause.ts";
 import type { WorkloadResult, WorkloadRead } from "../../core/workloads/workload-reads.ts";
 import {
@@ -15,7 +16,7 @@ import {
   listWorkloads,
 } from "../../core/workloads/workload.ts";
 import type { KubernetesClient, RequestOptions } from "../client.ts";
-import { KubernetesError, toErrorMessage, nullIfNotFound } from "../kubernetes-error.ts";
+import { KubernetesError, nullIfNotFound } from "../kubernetes-error.ts";
 import { toResourcePath } from "../resource-path.ts";
 import { resources } from "../resources.ts";
 import { type ClusterClient, type WorkloadRequestContext, getWorkload, listNewestPods } from "./new-pods.ts";
@@ -84,7 +85,7 @@ export class WorkloadReader {
       .catch(nullIfNotFound)
       .catch((error: unknown) => {
         // An error here comes from the management cluster, and must not count as lost access to the downstream cluster.
-        throw new Error(`its BundleDeployment cannot be read: ${toErrorMessage(error)}`);
+        throw new Error(`its BundleDeployment cannot be read: ${getErrorMessage(error)}`);
       });
     if (["spec.deploymentID", "status.appliedDeploymentID"].some((it) => getField(object, it) !== deployment.deploymentId))
       return {};
@@ -122,7 +123,7 @@ const credentialsRemedy =
   "Signalman's image does not include credential plugins or your local files. Add a token for this cluster to the kubeconfig. See docs/guide/workloads.md.";
 
 function describeProblem(error: unknown): string {
-  const text = sanitizeText(sanitizeError(toErrorMessage(error), false), limits.summaryMax)
+  const text = sanitizeText(sanitizeError(getErrorMessage(error), false), limits.summaryMax)
     .replaceAll(/\s+/g, " ")
     .replace(/\.?$/, ".");
   if (!(error instanceof KubernetesError)) return text;
