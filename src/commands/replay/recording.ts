@@ -57,7 +57,7 @@ export async function readCommits(file: string): Promise<readonly RecordedCommit
     if (parsed.success) return parsed.data;
     const field = parsed.error.issues[0]?.path.findLast((it) => typeof it === "string") ?? "sha";
     throw new Error(
-      `${file}:${number}: not a commit: "${field}" is missing or invalid. Expected {"sha": "…", "parents": ["…"], "message": "…", "pullRequest": 12}, or with "pullRequest": {"number": 12, "description": "…", "files": ["…"]}`,
+      `${file}:${number}: not a commit: "${field}" is missing or invalid. Expected {"sha": "…", "parents": ["…"], "message": "…", "pullRequest": 12}, or with "pullRequest": {"number": 12, "title": "…", "files": ["…"]}`,
     );
   });
 }

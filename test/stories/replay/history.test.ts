@@ -165,3 +165,12 @@ test("an invalid line in the commits file is rejected, and the error names the f
   writeFileSync(file, '\n{"sha": "a", "parents": [], "pullRequest": {"number": 1, "files": "cart"}}\n');
   await expect(readCommits(file)).rejects.toThrow('commits.jsonl:2: not a commit: "files" is missing or invalid');
 });
+
+test("the pull request in that error's example has only fields that are read", async () => {
+  const file = join(temporaryFolder(), "commits.jsonl");
+  writeFileSync(file, "{}\n");
+  const message = await readCommits(file).then(() => "", String);
+  const example = JSON.parse(/"pullRequest": (\{.*\})$/.exec(message)?.[1] ?? "");
+  writeFileSync(file, JSON.stringify({ sha: "a", parents: [], pullRequest: example }));
+  expect(await readCommits(file)).toMatchObject([{ pullRequest: [{ number: 12, title: "…", files: ["…"] }] }]);
+});
