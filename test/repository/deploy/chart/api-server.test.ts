@@ -109,14 +109,14 @@ test("Rancher's untouched form gives a new install the recommended settings, and
 
 test("the form does not switch an install that has the old defaults", async () => {
   await deploy(earlier, {});
-  // The upgrade changes the image's tag, and must change nothing else in the Pod.
-  const readPodSpec = async () =>
-    (await kubectl("get deployment signalman --output=jsonpath={.spec.template.spec}")).replace(/(?<=signalman:)[\d.]+/, "TAG");
-  const podSpec = await readPodSpec();
-  expect(podSpec).toContain("signalman:TAG");
+  // The upgrade changes the image's tag, and must change nothing else in the Deployment.
+  const readSpec = async () =>
+    (await kubectl("get deployment signalman --output=jsonpath={.spec}")).replace(/(?<=signalman:)[\d.]+/, "TAG");
+  const spec = await readSpec();
+  expect(spec).toContain("signalman:TAG");
   for (const installed of [{}, untouchedFormValues()]) {
     expect(await deploy(chartFolder, untouchedFormValues(installed))).toContain("--set recommended=byApp");
-    expect([await readPodSpec(), await readsAllSecrets()]).toEqual([podSpec, true]);
+    expect([await readSpec(), await readsAllSecrets()]).toEqual([spec, true]);
   }
 });
 
