@@ -21,7 +21,6 @@ interface Observed {
   readonly platform: GuardedSpec;
   /** The tenant's override. It must not repeat a value of the platform's, because every field in it counts as a change. */
   readonly override: GuardedSpec;
-  readonly hasGrant: boolean;
   readonly uses: readonly SecretUse[];
 }
 
@@ -29,11 +28,11 @@ interface Observed {
  * Checks that a request has the platform's secrets only if the tenant may override every field that it has changed. This follows
  * "Tenant overrides" in docs/reference/configuration.md, and imports nothing from the product.
  */
-export function secretsGuarded({ platform, override, hasGrant, uses }: Observed): readonly string[] {
+export function secretsGuarded({ platform, override, uses }: Observed): readonly string[] {
   const leaks = uses.flatMap((use) =>
     entriesFor(override, use)
       .flatMap((it) => Object.keys(it.webhook ?? {}).map((field) => `webhook.${field}`))
-      .filter((field) => !isOpen(field, { platform, hasGrant, use }))
+      .filter((field) => !listOpenFields(platform, use).includes(field))
       .map(
         (field) =>
           `${use.destination} in target "${use.target}" has the Secret ${use.secret}, although the tenant changed ${field}`,
@@ -42,14 +41,12 @@ export function secretsGuarded({ platform, override, hasGrant, uses }: Observed)
   return [...new Set(leaks)];
 }
 
-function isOpen(
-  field: string,
-  { platform, hasGrant, use }: Pick<Observed, "platform" | "hasGrant"> & { use: SecretUse },
-): boolean {
-  const nearest = entriesFor(platform, use).find((it) => it.overridable !== undefined);
-  if (nearest?.overridable !== undefined) return nearest.overridable.includes(field);
-  const ofTargets = (platform.targets ?? []).flatMap((it) => it.destinations ?? []);
-  return hasGrant && ofTargets.every((it) => it.name !== use.destination || (it.overridable?.includes(field) ?? true));
+/** A grant opens nothing. A target that replaces the destination with another type or preset does not inherit the spec's list. */
+function listOpenFields(platform: GuardedSpec, use: SecretUse): readonly string[] {
+  const [nearest, above] = entriesFor(platform, use);
+  const isReplaced = nearest?.webhook !== undefined && nearest.webhook["preset"] !== above?.webhook?.["preset"];
+  if (isReplaced) return nearest.overridable ?? [];
+  return nearest?.overridable ?? above?.overridable ?? [];
 }
 
 /** The destination's entry in the target, and then its entry in the spec. */

@@ -66,8 +66,11 @@ export async function playGuarded({ platform, override, hasGrant, layout }: Guar
   return uses;
 }
 
-/** Simulates a product that drops `overridable` in the spec, or in the targets, as 0.5.0 did for some targets. */
-export function dropGuards(platform: GuardedSpec, place: "destinations" | "targets"): GuardedSpec {
-  const text = JSON.stringify(platform[place], (field, value: unknown) => (field === "overridable" ? undefined : value));
-  return { ...platform, [place]: JSON.parse(text) };
+/** Simulates a product that opens every field of a destination without `overridable`, as 0.6.0 did for a tenant with a grant. */
+export function openUnguarded(platform: GuardedSpec): GuardedSpec {
+  const open = (entries: GuardedSpec["destinations"] = []) => entries.map((it) => ({ overridable: lists.flat(), ...it }));
+  return {
+    destinations: open(platform.destinations),
+    targets: (platform.targets ?? []).map((it) => ({ ...it, destinations: open(it.destinations) })),
+  };
 }

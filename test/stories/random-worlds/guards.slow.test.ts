@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { secretsGuarded } from "../../../simulator/checkers/secrets-guarded.ts";
-import { drawGuardedWorld, dropGuards, playGuarded } from "../../../simulator/simulation/guarded-story.ts";
+import { drawGuardedWorld, openUnguarded, playGuarded } from "../../../simulator/simulation/guarded-story.ts";
 
 const worlds = 80;
 const firstSeed = Number(process.env["PROPERTY_SEED"] ?? 1) * worlds;
@@ -13,12 +13,9 @@ test.each(Array.from({ length: worlds }, (_, index) => firstSeed + index))(
   },
 );
 
-test.each([
-  ["destinations", 118],
-  ["targets", 87],
-] as const)("the checker detects it if the product drops overridable in spec.%s, seed %i", async (place, seed) => {
+test.each([118, 87])("the checker detects it if the product opens fields that no list has, seed %i", async (seed) => {
   const world = drawGuardedWorld(seed);
-  const uses = await playGuarded({ ...world, platform: dropGuards(world.platform, place) });
+  const uses = await playGuarded({ ...world, platform: openUnguarded(world.platform) });
   expect(secretsGuarded({ ...world, uses })).not.toEqual([]);
   expect(secretsGuarded({ ...world, uses: await playGuarded(world) })).toEqual([]);
 });

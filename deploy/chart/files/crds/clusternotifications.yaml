@@ -410,9 +410,8 @@ spec:
                         type: boolean
                       overridable:
                         description: "ClusterNotification only. Fields that a tenant's Notification can change while still inheriting this destination's
-                          secrets, in addition to those that control when messages are sent. If the list is set in any target,
-                          namespaces with a grant are restricted in every target. Default: all fields if the namespace has a
-                          grant, otherwise none."
+                          secrets, in addition to those that control when messages are sent. Default: none, with or without a
+                          grant."
                         type: array
                         maxItems: 67
                         items:
@@ -2066,9 +2065,8 @@ spec:
                               type: boolean
                             overridable:
                               description: "ClusterNotification only. Fields that a tenant's Notification can change while still inheriting this destination's
-                                secrets, in addition to those that control when messages are sent. If the list is set in any
-                                target, namespaces with a grant are restricted in every target. Default: all fields if the
-                                namespace has a grant, otherwise none."
+                                secrets, in addition to those that control when messages are sent. Default: none, with or without
+                                a grant."
                               type: array
                               maxItems: 67
                               items:

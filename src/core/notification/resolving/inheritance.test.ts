@@ -66,11 +66,13 @@ const changes: Readonly<Record<string, object>> = {
   timeout: { timeout: "30s" },
 };
 
-describe("a namespace without a grant", () => {
-  test.each(webhookFieldNames)("inherits nothing secret if it changes webhook.%s", (field) => {
-    for (const upper of [secretUrl, credentials]) expect(resolved(upper, { webhook: changes[field] }).hasSecret).toBe(false);
-  });
+test.each(webhookFieldNames)("a tenant inherits nothing secret if it changes webhook.%s, with or without a grant", (field) => {
+  for (const namespace of ["team-a", "granted"])
+    for (const upper of [secretUrl, credentials])
+      expect(resolved(upper, { webhook: changes[field] }, { namespace }).hasSecret).toBe(false);
+});
 
+describe("a namespace without a grant", () => {
   test("inherits nothing secret with a field that is added later", () => {
     const upper = { name: "d", webhook: { url: "https://a.example.com", laterKey: "k" } };
     const later = { destinations: [{ name: "d", later: 1 }], enclosing: [{ laterInSpec: 1 }], trust: "none" } as const;
@@ -120,7 +122,7 @@ describe("a namespace without a grant", () => {
 test.each([
   ["fleet-default", undefined, true],
   ["fleet-local", [], true],
-  ["granted", undefined, true],
+  ["granted", undefined, false],
   ["granted", [], false],
   ["granted", ["webhook.body"], true],
   ["commenting", undefined, false],

@@ -54,8 +54,6 @@ export interface DestinationOverride {
   /** The Notifications' specs and targets, whose own fields apply to every destination. */
   readonly enclosing: readonly (object | undefined)[];
   readonly trust: Trust;
-  /** What a grant opens if the destination has no `overridable` in this target. Undefined opens all fields. */
-  readonly openedByGrant?: readonly string[] | undefined;
 }
 
 export interface Inheritance {
@@ -80,16 +78,12 @@ export function applyOverride(upper: DestinationSpec, override: DestinationOverr
 }
 
 /**
- * The fields that the override changes although they are closed to its namespace. A grant opens all fields, unless the
- * destination has `overridable` in any target. Repeating the inherited value is not a change.
+ * The fields that a tenant's override changes although `overridable` does not list them. A grant opens no field: it allows
+ * reports to a repository, and not other requests with the platform's secrets. Repeating the inherited value is not a change.
  */
-function findClosedChanges(
-  upper: DestinationSpec,
-  { destinations, enclosing, trust, openedByGrant }: DestinationOverride,
-): readonly string[] {
-  const overridable = upper.overridable ?? (trust === "granted" ? openedByGrant : []);
-  // `overridable` is undefined if a grant opens all fields, and [] if only the `openFields` may be changed.
-  if (trust === "platform" || overridable === undefined) return [];
+function findClosedChanges(upper: DestinationSpec, { destinations, enclosing, trust }: DestinationOverride): readonly string[] {
+  if (trust === "platform") return [];
+  const { overridable = [] } = upper;
   const inherited = flattenFields({ ...upper, webhook: upper.webhook && applyPreset(upper.webhook) });
   const closed = [...enclosing.flatMap((it) => listDefinedFields(it)), ...destinations.flatMap((it) => [...flattenFields(it)])]
     .filter(([field, value]) => !openFields.has(field) && !isSameValue(value, inherited.get(field)))

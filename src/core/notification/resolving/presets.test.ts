@@ -78,7 +78,7 @@ test("a field that a preset requires or cannot use is reported, and no rule is b
 });
 
 /** The rules of a namespace that overrides the platform's Slack bot. */
-function overridden(override: object, { namespace = "granted", platform = {} } = {}) {
+function overridden(override: object, { namespace = "fleet-default", platform = {} } = {}) {
   const auth = { bearer: { secretRef: { namespace: "signalman", name: "platform-secret", key: "k" } } };
   const upper = { name: "d", webhook: { preset: "slack-api", channel: "#all", auth }, ...platform };
   const levels = [

@@ -41,18 +41,18 @@ function resolve(
 }
 
 describe("the targets in which a tenant with another body keeps the platform's URL", () => {
-  test.each<[string, Entries, granted: string[], withoutGrant: string[]]>([
-    ["no list", { spec: slack, prod: teams }, ["prod", "dev", ""], []],
-    ["a target with another preset", { spec: { ...slack, ...none }, prod: teams }, [], []],
-    ["a target with another type", { spec: { ...status, ...none }, prod: teams }, [], []],
-    ["a list in one target", { spec: slack, prod: none }, [], []],
-    ["lists in two targets", { spec: slack, prod: none, dev: body }, ["dev"], ["dev"]],
-    ["a target that opens the body", { spec: { ...slack, ...none }, dev: body }, ["dev"], ["dev"]],
-    ["a target that closes the body", { spec: { ...slack, ...body }, prod: none, dev: teams }, ["dev", ""], [""]],
-    ["a body that is open in one target", { spec: slack, dev: body }, ["prod", "dev", ""], ["dev"]],
-  ])("%s", (_, entries, granted, withoutGrant) => {
-    expect(resolve(entries, "granted").withSecret).toEqual(granted);
-    expect(resolve(entries, "team-a").withSecret).toEqual(withoutGrant);
+  test.each<[string, Entries, string[]]>([
+    ["no list", { spec: slack, prod: teams }, []],
+    ["a target with another preset", { spec: { ...slack, ...none }, prod: teams }, []],
+    ["a target with another type", { spec: { ...status, ...none }, prod: teams }, []],
+    ["a list in one target", { spec: slack, prod: none }, []],
+    ["lists in two targets", { spec: slack, prod: none, dev: body }, ["dev"]],
+    ["a target that opens the body", { spec: { ...slack, ...none }, dev: body }, ["dev"]],
+    ["a target that closes the body", { spec: { ...slack, ...body }, prod: none, dev: teams }, [""]],
+    ["a body that is open in one target", { spec: slack, dev: body }, ["dev"]],
+  ])("%s", (_, entries, expected) => {
+    expect(resolve(entries, "granted").withSecret).toEqual(expected);
+    expect(resolve(entries, "team-a").withSecret).toEqual(expected);
   });
 });
 

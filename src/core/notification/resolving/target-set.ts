@@ -63,19 +63,7 @@ export function getMergedDestination(specs: Specs, key: DestinationKey): Destina
 export function resolveInheritance(specs: Specs, key: DestinationKey, trust: Trust): Inheritance | null {
   const [upper, ...destinations] = specs.flatMap((it) => findTargetDestination(it, key) ?? []);
   if (upper === undefined) return null;
-  const openedByGrant = trust === "granted" ? findSharedOverridable(specs[0] ?? {}, key.destination) : undefined;
-  return applyOverride(upper, { destinations, enclosing: listTargetLevels(specs.slice(1), key.target), trust, openedByGrant });
-}
-
-/**
- * The `overridable` of the spec's entry, or else the fields that every target's list has; undefined if there is no list. It must
- * limit a grant in all targets, because an override can move clusters to another target, or add a target.
- */
-function findSharedOverridable(spec: LevelSpec, destination: string): readonly string[] | undefined {
-  const getOverridable = (it: Pick<LevelSpec, "destinations">) =>
-    it.destinations?.find(({ name }) => name === destination)?.overridable;
-  const lists = (spec.targets ?? []).map(getOverridable).filter((it) => it !== undefined);
-  return getOverridable(spec) ?? lists[0]?.filter((field) => lists.every((it) => it.includes(field)));
+  return applyOverride(upper, { destinations, enclosing: listTargetLevels(specs.slice(1), key.target), trust });
 }
 
 export function findTargetSpec(spec: LevelSpec, name: string): TargetSpec | undefined {

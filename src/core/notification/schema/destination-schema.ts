@@ -81,7 +81,7 @@ const platformFields = {
     .max(overridableFields.length)
     .optional()
     .describe(
-      "ClusterNotification only. Fields that a tenant's Notification can change while still inheriting this destination's secrets, in addition to those that control when messages are sent. If the list is set in any target, namespaces with a grant are restricted in every target. Default: all fields if the namespace has a grant, otherwise none.",
+      "ClusterNotification only. Fields that a tenant's Notification can change while still inheriting this destination's secrets, in addition to those that control when messages are sent. Default: none, with or without a grant.",
     ),
   final: z
     .boolean()
