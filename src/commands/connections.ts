@@ -1,6 +1,4 @@
 import { systemClock } from "../clock/system-clock.ts";
-import { isClusterKubeconfig } from "../core/fleet/is-kubeconfig.ts";
-import type { ClusterRecord } from "../core/fleet/record.ts";
 import type { SecretReference } from "../core/notification/rule.ts";
 import type { AccountClients } from "../hosts/github/account-clients.ts";
 import type { GitHubService } from "../hosts/github/start-github.ts";
@@ -20,7 +18,6 @@ export class Connections {
   #credentials: Promise<KubernetesCredentials> | null = null;
   #http: Promise<HttpClient> | null = null;
   #accounts: Promise<AccountClients> | null = null;
-  #clusters: Promise<readonly ClusterRecord[]> | null = null;
   /** Called for every write to a git host, after its response. */
   onHostWrite: (write: HostWrite) => void = () => {};
 
@@ -52,13 +49,8 @@ export class Connections {
 
   /** Reads a Secret of the cluster. */
   async secret(reference: SecretReference, signal: AbortSignal): Promise<string> {
-    const { SecretReader } = await import("../kubernetes/secret-reader.ts");
-    const { listReadableClusters } = await import("../kubernetes/readable-clusters.ts");
-    const client = await this.kubernetes();
-    const isKubeconfig = async (namespace: string, name: string) =>
-      isClusterKubeconfig(await (this.#clusters ??= listReadableClusters(client, signal)), namespace, name);
-    const policy = { requiresLabel: this.#settings.requireSecretLabel, isKubeconfig };
-    return await new SecretReader({ client, policy, signal }).read(reference);
+    const { readUserSecret } = await import("../kubernetes/read-user-secret.ts");
+    return await readUserSecret(await this.kubernetes(), reference, signal);
   }
 
   http(): Promise<HttpClient> {

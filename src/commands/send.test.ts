@@ -39,7 +39,10 @@ async function sent(...flags: readonly string[]) {
 }
 
 function addSecret(): void {
-  const object = { metadata: { name: "hook" }, data: { token: base64(token), signing: base64(signing) } };
+  const object = {
+    metadata: { name: "hook", labels: { "signalman.dev/secret": "true" } },
+    data: { token: base64(token), signing: base64(signing) },
+  };
   stage.objects.create(kinds.secret, object, { nowMs: 0, namespace: "fleet-default" });
 }
 

@@ -1,8 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { kinds } from "../../simulator/world/kubernetes-kind.ts";
 import { startMs, useSimulatedCluster, write } from "../../test/support/kubernetes/simulated-cluster.ts";
-import { isClusterKubeconfig } from "../core/fleet/is-kubeconfig.ts";
-import { listReadableClusters } from "./readable-clusters.ts";
 import { SecretReader } from "./secret-reader.ts";
 
 const cluster = useSimulatedCluster();
@@ -11,10 +9,8 @@ const url = { ...token, key: "url" };
 const labels = { "signalman.dev/secret": "true" };
 const encoded = (text: string) => Buffer.from(text).toString("base64");
 
-function newReader(signal = new AbortController().signal, requiresLabel = false): SecretReader {
-  const isKubeconfig = async (namespace: string, name: string) =>
-    isClusterKubeconfig(await listReadableClusters(cluster().client, signal), namespace, name);
-  return new SecretReader({ client: cluster().client, policy: { requiresLabel, isKubeconfig }, signal });
+function newReader(signal = new AbortController().signal): SecretReader {
+  return new SecretReader({ client: cluster().client, signal });
 }
 
 function writeSecret(): void {
@@ -57,7 +53,7 @@ describe("reading Secrets for many messages", () => {
   test("a missing Secret and a missing key give different errors", async () => {
     const reader = newReader();
     await expect(reader.read(token)).rejects.toThrow("Secret default/hook does not exist");
-    write(cluster().objects, kinds.secret, { metadata: { namespace: "default", name: "hook" } });
+    write(cluster().objects, kinds.secret, { metadata: { namespace: "default", name: "hook", labels } });
     await expect(reader.read(token)).rejects.toThrow('Secret default/hook has no key "token"');
     await expect(reader.read({ ...token, key: "constructor" })).rejects.toThrow('has no key "constructor"');
   });
@@ -78,50 +74,28 @@ describe("a Secret without the label", () => {
   const label = () => cluster().objects.patch(kinds.secret, { ...metadata, patch: { metadata: { labels } } }, { nowMs: startMs });
 
   test.each(["Opaque", "kubernetes.io/tls", "kubernetes.io/basic-auth"])(
-    "of type %s is used, unless labels are required",
+    "of type %s is rejected until it is labeled",
     async (type) => {
       write(cluster().objects, kinds.secret, { metadata, type, data });
-      expect(await newReader().read(token)).toBe("t");
-      await expect(newReader(undefined, true).read(token)).rejects.toThrow(remedy);
+      await expect(newReader().read(token)).rejects.toThrow(remedy);
+      await expect(newReader().read(token)).rejects.toThrow("Never label the credentials of a cluster or a GitRepo");
       label();
-      expect(await newReader(undefined, true).read(token)).toBe("t");
+      expect(await newReader().read(token)).toBe("t");
     },
   );
 
-  const owner = { apiVersion: "provisioning.cattle.io/v1", kind: "Cluster", name: "oslo", uid: "u" };
   test.each([
-    { type: "kubernetes.io/service-account-token" },
-    { type: "bootstrap.kubernetes.io/token" },
-    { type: "fleet.cattle.io/cluster-registration-values" },
-    { type: "fleet.cattle.io/bundle-values/v1alpha1" },
-    { type: "rke.cattle.io/cluster-state" },
-    { type: "cluster.x-k8s.io/secret" },
-    { type: "helm.sh/release.v1" },
-    { data: { ...data, value: encoded("apiVersion: v1\nkind: Config\n") } },
-    { type: "secret", data: { ...data, credential: encoded('{"users":[{"name":"host","user":{"token":"t"}}]}') } },
-    { metadata: { ...metadata, ownerReferences: [owner] } },
-  ])("is rejected with %j, until it is labelled", async (part) => {
-    write(cluster().objects, kinds.secret, { metadata, data, ...part });
-    await expect(newReader().read(token)).rejects.toMatchObject({
-      code: "SecretMissing",
-      message: expect.stringContaining(remedy),
-    });
-    label();
-    expect(await newReader().read(token)).toBe("t");
-  });
-
-  test.each([
-    ["default", {}, /contains cluster credentials/],
-    ["fleet-default", { kubeConfigSecretNamespace: "default" }, /contains cluster credentials/],
-    ["fleet-default", {}, /^t$/],
-    ["team-a", { kubeConfigSecretNamespace: "default" }, /^t$/],
-  ])("whose name a Cluster in %s has as kubeConfigSecret, with %j, gives %s", async (namespace, spec, result) => {
-    write(cluster().objects, kinds.secret, { metadata, data });
-    if (namespace !== "default") write(cluster().objects, kinds.namespace, { metadata: { name: namespace } });
-    write(cluster().objects, kinds.cluster, {
-      metadata: { namespace, name: "oslo" },
-      spec: { kubeConfigSecret: "hook", ...spec },
-    });
-    expect(await newReader().read(token).catch(String)).toMatch(result);
+    "kubernetes.io/service-account-token",
+    "bootstrap.kubernetes.io/token",
+    "fleet.cattle.io/cluster-registration-values",
+    "fleet.cattle.io/bundle-values/v1alpha1",
+    "rke.cattle.io/cluster-state",
+    "cluster.x-k8s.io/secret",
+    "helm.sh/release.v1",
+  ])("of type %s is rejected without advice to label it", async (type) => {
+    write(cluster().objects, kinds.secret, { metadata, data, type });
+    const error = await newReader().read(token).catch(String);
+    expect(error).toContain("Use a dedicated Secret");
+    expect(error).not.toContain("kubectl");
   });
 });

@@ -1,7 +1,7 @@
 import { type RawObject, toObject } from "../core/fleet/raw-value.ts";
 import type { SecretReference } from "../core/notification/rule.ts";
 import { SecretMissingError } from "../secrets/secret-missing-error.ts";
-import { type SecretPolicy, checkSecretPolicy } from "../secrets/secret-policy.ts";
+import { checkSecretPolicy } from "../secrets/secret-policy.ts";
 import type { KubernetesClient } from "./client.ts";
 import { nullIfNotFound } from "./kubernetes-error.ts";
 import type { KubernetesObject } from "./kubernetes-object.ts";
@@ -14,25 +14,23 @@ import { resources } from "./resources.ts";
  */
 export class SecretReader {
   readonly #client: KubernetesClient;
-  readonly #policy: SecretPolicy;
   /** Aborts all reads. */
   readonly #signal: AbortSignal;
   /** The requests in flight; at most one for each Secret that a destination names. */
   readonly #inFlight = new Map<string, Promise<KubernetesObject>>();
 
-  constructor({ client, policy, signal }: { client: KubernetesClient; policy: SecretPolicy; signal: AbortSignal }) {
-    this.#policy = policy;
+  constructor({ client, signal }: { client: KubernetesClient; signal: AbortSignal }) {
     this.#client = client;
     this.#signal = signal;
   }
 
   /**
-   * Reads one key of a Secret. Throws SecretMissingError if the Secret or the key does not exist, or if the policy forbids it,
+   * Reads one key of a Secret. Throws SecretMissingError if the Secret or the key does not exist, or if it has no label,
    * and KubernetesError for any other failure. No error contains a value.
    */
   async read(reference: SecretReference): Promise<string> {
     const secret = await this.#get(toResourcePath(resources.secrets, reference)).catch(nullIfNotFound);
-    return await getSecretValue(secret && toObject(secret), reference, this.#policy);
+    return getSecretValue(secret && toObject(secret), reference);
   }
 
   #get(path: string): Promise<KubernetesObject> {
@@ -47,13 +45,9 @@ export class SecretReader {
 }
 
 /** The value of a key. `secret` is null if it does not exist. Throws SecretMissingError. */
-export async function getSecretValue(
-  secret: RawObject | null,
-  reference: SecretReference,
-  policy: SecretPolicy,
-): Promise<string> {
+export function getSecretValue(secret: RawObject | null, reference: SecretReference): string {
   if (secret === null) throw new SecretMissingError(reference);
-  const rejection = await checkSecretPolicy(secret, policy);
+  const rejection = checkSecretPolicy(secret);
   if (rejection !== null) throw new SecretMissingError(reference, rejection);
   const { key } = reference;
   const value = toObject(secret["data"])[key];

@@ -3,7 +3,7 @@ import type { SecretReference } from "../core/notification/rule.ts";
 /**
  * Why a Secret cannot be read.
  * - absent, noKey: the Secret, or its key, does not exist.
- * - unlabelled: it does not have the label that the policy requires.
+ * - unlabelled: it does not have the label that allows Signalman to use it.
  * - reserved: it contains a cluster's own credentials or values.
  * - outOfReach: Signalman's ServiceAccount may not read it.
  */
@@ -31,6 +31,12 @@ export function createForbiddenFinding(namespace: string): SecretFinding {
   const text = `cannot be read. Grant "get" on it to Signalman's ServiceAccount: with Helm, add ${namespace} to secrets.namespaces`;
   return { problem: "outOfReach", text };
 }
+
+/** Replaces the advice to label a Secret that Fleet uses. */
+export const fleetCredentialFinding: SecretFinding = {
+  problem: "reserved",
+  text: "contains the credentials of a GitRepo or HelmOp. Use a dedicated Secret for this destination",
+};
 
 function createAbsentFinding(key: string): SecretFinding {
   return { problem: "absent", text: `does not exist. Create it with the key "${key}"` };

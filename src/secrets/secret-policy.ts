@@ -1,6 +1,5 @@
-import { type RawObject, toArray, toName, toObject } from "../core/fleet/raw-value.ts";
+import { type RawObject, toName, toObject } from "../core/fleet/raw-value.ts";
 import { type ShellArgument, buildShellCommand } from "../core/text/shell-command.ts";
-import { containsKubeconfig } from "./contains-kubeconfig.ts";
 import type { SecretFinding } from "./secret-missing-error.ts";
 
 /** Anyone who may edit a Secret can allow Signalman to use it by setting this label to "true". */
@@ -10,45 +9,31 @@ export const secretLabel = "signalman.dev/secret";
 const reservedType =
   /^(?:kubernetes\.io\/service-account-token$|(?:[^/]*\.)?(?:bootstrap\.kubernetes\.io|cattle\.io|cluster\.x-k8s\.io|helm\.sh)\/)/;
 
-export interface SecretPolicy {
-  readonly requiresLabel: boolean;
-  /** True if a Cluster names the Secret as its `kubeConfigSecret`. */
-  readonly isKubeconfig: (namespace: string, name: string) => Promise<boolean>;
+interface SecretName {
+  readonly namespace: string;
+  readonly name: string;
 }
 
 /** Why no Notification may use a Secret; null if it may be used (docs/guide/security.md#secrets). */
-export async function checkSecretPolicy(
-  secret: RawObject,
-  { requiresLabel, isKubeconfig }: SecretPolicy,
-): Promise<SecretFinding | null> {
-  const metadata = toObject(secret["metadata"]);
-  if (toName(toObject(metadata["labels"])[secretLabel]).toLowerCase() === "true") return null;
-  const namespace = toName(metadata["namespace"]);
-  const name = toName(metadata["name"]);
+export function checkSecretPolicy(secret: RawObject): SecretFinding | null {
+  const { labels, namespace, name } = toObject(secret["metadata"]);
+  if (toName(toObject(labels)[secretLabel]).toLowerCase() === "true") return null;
   const type = toName(secret["type"]);
-  const labelCommand = buildShellCommand(["kubectl", ...buildSecretLabelArgs({ namespace, name })]);
-  const reserved = (found: string): SecretFinding => ({
-    problem: "reserved",
-    text: `${found}. Use a Secret created for this destination. To allow this Secret anyway, its owner must run: ${labelCommand}`,
-  });
-  if (reservedType.test(type)) return reserved(`has the type ${type}, which contains cluster credentials or values`);
-  if (looksLikeKubeconfig(secret) || (await isKubeconfig(namespace, name))) return reserved("contains cluster credentials");
-  return requiresLabel
-    ? { problem: "unlabelled", text: `is not labeled for use by Signalman. To allow it, run: ${labelCommand}` }
-    : null;
+  if (reservedType.test(type)) {
+    const text = `has the type ${type}, which contains cluster credentials or values. Use a dedicated Secret for this destination`;
+    return { problem: "reserved", text };
+  }
+  const advice = formatLabelAdvice({ namespace: toName(namespace), name: toName(name) });
+  return { problem: "unlabelled", text: `is not labeled for use by Signalman. ${advice}` };
+}
+
+/** The label lets every editor of a Notification read the Secret, so the command never comes without the warning. */
+export function formatLabelAdvice(secret: SecretName): string {
+  const command = buildShellCommand(["kubectl", ...buildSecretLabelArgs(secret)]);
+  return `Never label the credentials of a cluster or a GitRepo. If the Secret is meant for Signalman, run: ${command}`;
 }
 
 /** The kubectl arguments with which the owner of a Secret allows Signalman to use it. */
-export function buildSecretLabelArgs({ namespace, name }: { namespace: string; name: string }): readonly ShellArgument[] {
+export function buildSecretLabelArgs({ namespace, name }: SecretName): readonly ShellArgument[] {
   return ["label", "secret", name, { "--namespace": namespace }, `${secretLabel}=true`, { "--overwrite": true }];
-}
-
-/**
- * Rancher creates the Secret before Fleet's Cluster references it, and it can outlive that Cluster. No Cluster references
- * Harvester's kubeconfig Secrets.
- */
-function looksLikeKubeconfig({ metadata, data }: RawObject): boolean {
-  const isClusterOwner = ({ kind, apiVersion }: RawObject) => kind === "Cluster" && reservedType.test(toName(apiVersion));
-  if (toArray(toObject(metadata)["ownerReferences"]).some((it) => isClusterOwner(toObject(it)))) return true;
-  return Object.values(toObject(data)).some((it) => typeof it === "string" && containsKubeconfig(Buffer.from(it, "base64")));
 }

@@ -18,6 +18,8 @@ export interface Setting {
   /** The value if the setting is not given. Default: "". */
   readonly fallback?: unknown;
   readonly isSecret?: boolean;
+  /** Set for a switch that cannot be turned off: the remedy for whoever tries (always-on-flags.ts). */
+  readonly alwaysOnRemedy?: string;
   readonly usedBy: readonly Subcommand[];
   /** The usage line shows the flag. The subcommand itself reports that it is missing. */
   readonly isRequired?: boolean;

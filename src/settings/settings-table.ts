@@ -152,7 +152,9 @@ export const settingsTable = {
     flag: "require-secret-label",
     fallback: false,
     usedBy: egressCommands,
-    description: "Restricts Notifications to Secrets with the label signalman.dev/secret=true.",
+    alwaysOnRemedy:
+      'Remove the flag, and label the Secrets that "signalman doctor" lists with signalman.dev/secret=true. Never label the credentials of a cluster or a GitRepo.',
+    description: "Has no effect. Notifications can use only Secrets with the label signalman.dev/secret=true.",
   },
   appMetrics: {
     flag: "app-metrics",

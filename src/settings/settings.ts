@@ -1,5 +1,6 @@
 import { parseArgs, type ParseArgsOptionDescriptor } from "node:util";
 import { findClosestMatch } from "../core/text/suggest.ts";
+import { stripAlwaysOnValues } from "./always-on-flags.ts";
 import type { Setting } from "./setting.ts";
 import type { SettingProblem } from "./setting-problem.ts";
 import { type SettingName, type Settings, settingsTable } from "./settings-table.ts";
@@ -74,8 +75,10 @@ function selectSource(
 
 function readFlags(subcommand: Subcommand, args: readonly string[]): ParsedFlags {
   const options: Record<string, ParseArgsOptionDescriptor> = { help: { type: "boolean", short: "h" } };
-  for (const [, { flag, short, placeholder, isList = false, usedBy }] of entries) {
-    if (flag === undefined || !usedBy.includes(subcommand)) continue;
+  const used = entries.map(([, setting]) => setting).filter((it) => it.usedBy.includes(subcommand));
+  const stripped = stripAlwaysOnValues(args, used);
+  for (const { flag, short, placeholder, isList = false } of used) {
+    if (flag === undefined) continue;
     options[flag] = {
       type: placeholder === undefined ? "boolean" : "string",
       multiple: isList,
@@ -84,7 +87,7 @@ function readFlags(subcommand: Subcommand, args: readonly string[]): ParsedFlags
   }
   const { values, positionals, tokens } = parseArgs({
     // kubectl accepts `-o=json`, where parseArgs would read the value "=json".
-    args: args.map((arg) => {
+    args: stripped.args.map((arg) => {
       const [flag] = Object.entries(options).find(([, it]) => it.short !== undefined && arg.startsWith(`-${it.short}=`)) ?? [];
       return flag === undefined ? arg : `--${flag}${arg.slice(2)}`;
     }),
@@ -93,7 +96,7 @@ function readFlags(subcommand: Subcommand, args: readonly string[]): ParsedFlags
     allowPositionals: true,
     tokens: true,
   });
-  const problems: SettingProblem[] = [];
+  const problems = [...stripped.problems];
   for (const token of tokens) {
     if (token.kind !== "option") continue;
     const option = Object.hasOwn(options, token.name) ? options[token.name] : undefined;

@@ -55,7 +55,7 @@ async function create(path: string, kind: string, body: { metadata: object; [fie
 }
 
 const secret = (name: string, stringData: Readonly<Record<string, string>>) =>
-  create(secrets, "Secret", { metadata: { name }, stringData });
+  create(secrets, "Secret", { metadata: { name, labels: { "signalman.dev/secret": "true" } }, stringData });
 const notify = (name: string, destinations: readonly unknown[], gitRepo = name) =>
   create(notifications, "Notification", {
     metadata: { name },
@@ -98,15 +98,8 @@ function shown(name: string, sha: string): string {
 const writesTo = (world: GitHubWorld, name: string) =>
   world.requests.filter((it) => it.method === "POST" && it.path.includes(`/acme/${name}/`)).length;
 
-test("a Secret that a Cluster references is rejected with a remedy, and the message waits until it is labelled", async () => {
-  const body = {
-    apiVersion: "fleet.cattle.io/v1alpha1",
-    kind: "Cluster",
-    metadata: { name: "oslo" },
-    spec: { kubeConfigSecret: "keys" },
-  };
-  await stage.client.request("POST", `/apis/fleet.cattle.io/v1alpha1/namespaces/${namespace}/clusters`, { body });
-  await secret("keys", { token: "ada-token" });
+test("an unlabeled Secret is rejected with a remedy, and the message waits until it is labeled", async () => {
+  await create(secrets, "Secret", { metadata: { name: "keys" }, stringData: { token: "ada-token" } });
   await gitRepoOnGhes("keys", { kind: "neverReady", message: "no pods" });
   await notify("keys", [{ name: "status", github: { commitStatus: {}, ...byToken("keys") } }]);
   await until("it is refused", async () => (await condition("keys", "Delivering")).startsWith("False SecretMissing"));

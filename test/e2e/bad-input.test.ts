@@ -112,7 +112,10 @@ describe("bad input gives one clear condition or log line, and stops nothing els
       const ownLines = () => stage.warnings("the Notification cannot deliver", `${namespace}/hook`);
       await until("the Notification's line is logged", () => ownLines().length > 0);
       expect(ownLines()).toHaveLength(1);
-      stage.create(kinds.secret, { metadata: { name: "hook" }, data: { token: Buffer.from("hunter2\n").toString("base64") } });
+      stage.create(kinds.secret, {
+        metadata: { name: "hook", labels: { "signalman.dev/secret": "true" } },
+        data: { token: Buffer.from("hunter2\n").toString("base64") },
+      });
       const touched = [status, stage.webhook("secret", { auth, timeout: "9s" })];
       stage.patch(kinds.notification, "secret", { spec: { destinations: touched } });
       await until("it is sent", () => stage.hooks("secret").length > 0);

@@ -28,7 +28,12 @@ test(
     const metadata = { name: "south", labels: { env: "prod" } };
     await write("POST", clusters, { apiVersion: "fleet.cattle.io/v1alpha1", kind: "Cluster", metadata, spec: {} });
     await checkIn();
-    const secret = { apiVersion: "v1", kind: "Secret", metadata: { name: "pager" }, stringData: { key: "routing-key" } };
+    const secret = {
+      apiVersion: "v1",
+      kind: "Secret",
+      metadata: { name: "pager", labels: { "signalman.dev/secret": "true" } },
+      stringData: { key: "routing-key" },
+    };
     await write("POST", "/api/v1/namespaces/fleet-default/secrets", secret);
     const pager = { preset: "pagerduty", url: stage.receiverUrl, auth: { body: { secretRef: { name: "pager", key: "key" } } } };
     const destinations = [

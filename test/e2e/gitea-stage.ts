@@ -53,7 +53,7 @@ export class GiteaStage {
     for (const [name, labels] of Object.entries(clusters)) made.fleet.addCluster({ name, labels });
     await made.#mirrored.written();
     await made.#create(`/api/v1/namespaces/${namespace}/secrets`, {
-      metadata: { name: "gitea" },
+      metadata: { name: "gitea", labels: { "signalman.dev/secret": "true" } },
       stringData: { ...gitea.tokens, wrong: "expired" },
     });
     return made;

@@ -67,7 +67,7 @@ async function remove(kind: string, name: string, where = namespace): Promise<vo
 const secretOf = (name: string, stringData: Readonly<Record<string, string>>) => ({
   apiVersion: "v1",
   kind: "Secret",
-  metadata: { name },
+  metadata: { name, labels: { "signalman.dev/secret": "true" } },
   stringData,
 });
 

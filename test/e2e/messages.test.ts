@@ -55,7 +55,12 @@ const bodiesAt = (name: string) =>
 
 test("a chat rejects a message with status 200: a condition has the reason but not the token; once fixed, it is sent", async () => {
   const token = "xoxb-only-on-the-wire";
-  const secret = { apiVersion: "v1", kind: "Secret", metadata: { name: "slack" }, stringData: { token } };
+  const secret = {
+    apiVersion: "v1",
+    kind: "Secret",
+    metadata: { name: "slack", labels: { "signalman.dev/secret": "true" } },
+    stringData: { token },
+  };
   expect(await stage.client.request("POST", `/api/v1/namespaces/${namespace}/secrets`, { body: secret })).toMatchObject({
     code: 201,
   });

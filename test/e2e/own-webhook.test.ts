@@ -38,7 +38,7 @@ beforeAll(async () => {
   fleet.now.addCluster({ name: "berlin", labels: { env: "prod" } });
   fleet.now.addCluster({ name: "lisbon", labels: { env: "dev" } });
   await mirrored.written();
-  product = stage.startProduct("", stage.withOwnRights, { flags: ["--require-secret-label", "--agent-checkin-interval=1m"] });
+  product = stage.startProduct("", stage.withOwnRights, { flags: ["--agent-checkin-interval=1m"] });
   await product.ready();
   await mkdir(join(folder, "bin"));
   await symlink(join(root, "bin/signalman"), join(folder, "bin/signalman"));

@@ -117,7 +117,9 @@ describe("send --gitrepo", () => {
     const token = "only-on-the-wire";
     const data = { token: Buffer.from(token).toString("base64") };
     const secrets = `/api/v1/namespaces/${namespace}/secrets`;
-    await stage.client.request("POST", secrets, { body: { metadata: { name: "hook" }, data } });
+    await stage.client.request("POST", secrets, {
+      body: { metadata: { name: "hook", labels: { "signalman.dev/secret": "true" } }, data },
+    });
     const file = join(folder, "send.yaml");
     const destinations = [
       { name: "status", github: { commitStatus: {} } },

@@ -54,7 +54,10 @@ test("a tenant's apiUrl under the host's name is used only for that tenant's his
     return sha;
   };
   const report = (namespace: string, { apiUrl, tokens }: typeof real) => {
-    const secret = { metadata: { name: "git" }, data: { token: btoa(tokens.signalman) } };
+    const secret = {
+      metadata: { name: "git", labels: { "signalman.dev/secret": "true" } },
+      data: { token: btoa(tokens.signalman) },
+    };
     const gitlab = { apiUrl, auth: { tokenSecretRef: { name: "git", key: "token" } }, commitStatus: {} };
     const spec = { timing: { settle: "100ms" }, destinations: [{ name: "status", gitlab }] };
     objects.create(kinds.secret, secret, { nowMs: now(), namespace });

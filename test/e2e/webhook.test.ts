@@ -61,7 +61,12 @@ test("a signed, templated request with a Secret header and a custom CA passes a 
       return create(notifications, { apiVersion: "signalman.dev/v1alpha1", kind: "Notification", metadata: { name }, spec });
     };
     const secrets = { apiKey, signing: old, previous: oldest, "ca.crt": authority.certificate };
-    await create(`${core}/secrets`, { apiVersion: "v1", kind: "Secret", metadata: { name: "hook" }, stringData: secrets });
+    await create(`${core}/secrets`, {
+      apiVersion: "v1",
+      kind: "Secret",
+      metadata: { name: "hook", labels: { "signalman.dev/secret": "true" } },
+      stringData: secrets,
+    });
     const url = `${face.url}/{{gitRepo.name}}?commit={{short commit}}`;
     await notify("signed", {
       url,

@@ -108,7 +108,6 @@ function buildProductOptions(
       "--no-app",
       "--host=127.0.0.1",
       "--ops-port=0",
-      "--require-secret-label",
       "--allow-egress=127.0.0.1/32",
       ...flags,
       `--log-level=${minLevel < logLevels.indexOf("info") ? logLevel : "info"}`,

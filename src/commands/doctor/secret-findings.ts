@@ -1,6 +1,5 @@
 import type { ClusterRecord, GitRepoRecord } from "../../core/fleet/record.ts";
 import { isFleetCredential } from "../../core/fleet/is-fleet-credential.ts";
-import { isClusterKubeconfig } from "../../core/fleet/is-kubeconfig.ts";
 import { type RawObject, toArray, toName, toObject } from "../../core/fleet/raw-value.ts";
 import { formatNameList } from "../../core/message/sentences/names.ts";
 import { formatNotificationName } from "../../core/notification/resolving/context-conflicts.ts";
@@ -77,15 +76,11 @@ function getSecretPath({ namespace, name }: Pick<RequiredKey, "namespace" | "nam
 
 class SecretForbiddenError extends Error {}
 
-function createSecretGetter({ reader, install, clusters }: SecretCheckContext): (reference: SecretReference) => Promise<string> {
-  const policy = {
-    requiresLabel: install?.settings.requireSecretLabel ?? false,
-    isKubeconfig: async (namespace: string, name: string) => isClusterKubeconfig(clusters, namespace, name),
-  };
+function createSecretGetter({ reader }: SecretCheckContext): (reference: SecretReference) => Promise<string> {
   return async (reference) => {
     const object = await reader.get(resources.secrets, reference);
     if (object === forbidden) throw new SecretForbiddenError();
-    return await getSecretValue(object, reference, policy);
+    return getSecretValue(object, reference);
   };
 }
 

@@ -69,7 +69,11 @@ test("it does not query the host if the given policy has no grant for the reposi
 
 test("it queries the host with the account of a Notification", async () => {
   addGitRepo({ disablePolling: true });
-  objects.create(kinds.secret, { metadata: { name: "github" }, data: { token: btoa("ada-token") } }, place);
+  objects.create(
+    kinds.secret,
+    { metadata: { name: "github", labels: { "signalman.dev/secret": "true" } }, data: { token: btoa("ada-token") } },
+    place,
+  );
   const account = { apiUrl: github.url, auth: { tokenSecretRef: { name: "github", key: "token" } } };
   const destinations = [{ name: "status", github: { ...account, commitStatus: {} } }];
   objects.create(kinds.notification, { metadata: { name: "own" }, spec: { destinations } }, place);

@@ -29,7 +29,6 @@ async function startTerm() {
       instance: { name: "", cluster: "c", shard: "" },
       settings: {
         repositoryPolicy: [],
-        requireSecretLabel: false,
         appMetrics: false,
         agentCheckinIntervalMs: 900_000,
         boardUrl: "",

@@ -2,7 +2,6 @@ import { randomUUID } from "node:crypto";
 import { type CoreState, newCoreState } from "../../core/state/core-state.ts";
 import { computeBackoffMs } from "../../core/delivery/stream/backoff.ts";
 import { isFleetCredential } from "../../core/fleet/is-fleet-credential.ts";
-import { isClusterKubeconfig } from "../../core/fleet/is-kubeconfig.ts";
 import { limits } from "../../core/limits.ts";
 import { createRepositoryPolicy } from "../../core/notification/resolving/repository-policy.ts";
 import type { Repository } from "../../core/git/relation.ts";
@@ -31,7 +30,6 @@ import { findMissingKinds } from "../../kubernetes/missing-kinds.ts";
 import { type FleetWatch, watchFleet } from "../../kubernetes/watch-fleet.ts";
 import type { WorkloadAccessSettings } from "../../kubernetes/workloads/cluster-clients.ts";
 import { type WorkloadConnection, connectWorkloads } from "../../kubernetes/workloads/connect-workloads.ts";
-import type { SecretPolicy } from "../../secrets/secret-policy.ts";
 import type { Settings } from "../../settings/settings.ts";
 import type { HealthProbes } from "../../telemetry/health.ts";
 import type { Log } from "../../telemetry/log.ts";
@@ -63,10 +61,7 @@ export interface LeaderTermOptions {
   readonly github: Pick<GitHubService, "clients" | "isOwnHost" | "connect">;
   readonly http: HttpClient;
   readonly instance: Instance;
-  readonly settings: Pick<
-    Settings,
-    "repositoryPolicy" | "agentCheckinIntervalMs" | "boardUrl" | "requireSecretLabel" | "appMetrics"
-  > &
+  readonly settings: Pick<Settings, "repositoryPolicy" | "agentCheckinIntervalMs" | "boardUrl" | "appMetrics"> &
     GitHubUrlSettings &
     WorkloadAccessSettings;
   /** The holder identity of this process. */
@@ -207,14 +202,6 @@ export class LeaderTerm {
     await sweepHistories({ store: this.#histories, state: this.#state, clock, log }, this.#held);
   }
 
-  /** No message or query is sent before the caches are synced, so the inventory has every Cluster. */
-  #secretPolicy(): SecretPolicy {
-    return {
-      requiresLabel: this.#options.settings.requireSecretLabel,
-      isKubeconfig: async (namespace, name) => isClusterKubeconfig(this.#state.inventory.clusters(), namespace, name),
-    };
-  }
-
   #createActor(installation: Installation): Actor {
     const { clock, github, http, instance, log, metrics, kubernetes: client, identity } = this.#options;
     const events = new KubernetesEvents({ client, clock, instance: identity, nonce: randomUUID });
@@ -234,7 +221,7 @@ export class LeaderTerm {
       report: (report) => reporter.report(report),
       warn: (warning) => reporter.warn(warning),
     });
-    const secrets = new SecretReader({ client, policy: this.#secretPolicy(), signal: this.#held });
+    const secrets = new SecretReader({ client, signal: this.#held });
     const readSecret = createSecretResolver(secrets, this.#options.lease.split("/")[0] ?? "", (it) =>
       isFleetCredential(this.#state.inventory.gitRepos(), it),
     );

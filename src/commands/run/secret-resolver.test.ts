@@ -14,9 +14,8 @@ async function errorsIn(namespace: string, isCredential = false): Promise<readon
   write(objects, kinds.secret, { metadata: { namespace, name: "unlabelled" }, data: { url: "" } });
   write(objects, kinds.secret, { metadata: { namespace, name: "release" }, type: "helm.sh/release.v1" });
   write(objects, kinds.secret, { metadata: { namespace, name: "offered", labels: { "signalman.dev/secret": "true" } } });
-  const policy = { requiresLabel: true, isKubeconfig: async () => false };
   const secret = createSecretResolver(
-    new SecretReader({ client, policy, signal: new AbortController().signal }),
+    new SecretReader({ client, signal: new AbortController().signal }),
     "signalman",
     () => isCredential,
   );
@@ -28,6 +27,7 @@ async function errorsIn(namespace: string, isCredential = false): Promise<readon
 test("a tenant cannot distinguish a Secret that it may not use from one that does not exist", async () => {
   const [absent, unlabelled, reserved, offered] = await errorsIn("team-a");
   expect(absent).toContain("does not exist, or is not labeled for use by Signalman");
+  expect(absent).toContain("Never label the credentials of a cluster or a GitRepo");
   expect([unlabelled, reserved]).toEqual([absent, absent]);
   expect(offered).toContain('has no key "url"');
 });
@@ -46,9 +46,8 @@ test.each(["fleet-default", "team-a"])("in %s, the error never advises labelling
 test("a Secret that Signalman may not read counts as missing, so its messages wait until a check finds it fixed", async () => {
   const { client, api } = cluster();
   api.faults.add({ fault: { kind: "status", code: 403, reason: "Forbidden", message: "no" } });
-  const policy = { requiresLabel: true, isKubeconfig: async () => false };
   const secret = createSecretResolver(
-    new SecretReader({ client, policy, signal: new AbortController().signal }),
+    new SecretReader({ client, signal: new AbortController().signal }),
     "signalman",
     () => false,
   );

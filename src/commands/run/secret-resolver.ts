@@ -1,10 +1,14 @@
 import { isPlatformNamespace } from "../../core/fleet/platform-namespace.ts";
 import type { SecretReference } from "../../core/notification/rule.ts";
-import { buildShellCommand } from "../../core/text/shell-command.ts";
 import { hasStatus } from "../../kubernetes/kubernetes-error.ts";
 import type { SecretReader } from "../../kubernetes/secret-reader.ts";
-import { type SecretProblem, SecretMissingError, createForbiddenFinding } from "../../secrets/secret-missing-error.ts";
-import { buildSecretLabelArgs } from "../../secrets/secret-policy.ts";
+import {
+  type SecretProblem,
+  SecretMissingError,
+  createForbiddenFinding,
+  fleetCredentialFinding,
+} from "../../secrets/secret-missing-error.ts";
+import { formatLabelAdvice } from "../../secrets/secret-policy.ts";
 
 /** The problems that would reveal to a tenant that a Secret exists which it may not use, and what that Secret contains. */
 const revealingProblems: ReadonlySet<SecretProblem> = new Set(["absent", "unlabelled", "reserved"]);
@@ -25,13 +29,9 @@ export function createSecretResolver(
     } catch (error) {
       if (hasStatus(error, 403)) throw new SecretMissingError(reference, createForbiddenFinding(namespace));
       if (!(error instanceof SecretMissingError) || !revealingProblems.has(error.finding.problem)) throw error;
-      if (isFleetCredential(reference)) {
-        const text = "contains the credentials of a GitRepo or HelmOp. Use a dedicated Secret for this destination";
-        throw new SecretMissingError(reference, { problem: "reserved", text });
-      }
+      if (isFleetCredential(reference)) throw new SecretMissingError(reference, fleetCredentialFinding);
       if (isPlatformNamespace(namespace) || namespace === ownNamespace) throw error;
-      const labelCommand = buildShellCommand(["kubectl", ...buildSecretLabelArgs(reference)]);
-      const remedy = `Create a Secret for this destination with the key "${key}". Then run: ${labelCommand}`;
+      const remedy = `It needs the key "${key}". ${formatLabelAdvice(reference)}`;
       throw new SecretMissingError(reference, {
         problem: "absent",
         text: `does not exist, or is not labeled for use by Signalman. ${remedy}`,

@@ -56,7 +56,7 @@ describe("a rejected message", () => {
   test("shows no secret that the receiver repeats", async () => {
     const values = { url: `${stage.receiverUrl}/hooks/T0secretPath`, user: "robot", password: 'p+w/"x"' };
     const data = Object.fromEntries(Object.entries(values).map(([key, it]) => [key, btoa(it)]));
-    stage.objects.create(kinds.secret, { metadata: { name: "hook" }, data }, at);
+    stage.objects.create(kinds.secret, { metadata: { name: "hook", labels: { "signalman.dev/secret": "true" } }, data }, at);
     const [urlSecretRef, usernameSecretRef, passwordSecretRef] = Object.keys(values).map((key) => ({ name: "hook", key }));
     const { password } = values;
     const body = `bad ${btoa(`robot:${password}`)} ${encodeURIComponent(password)} ${JSON.stringify(password)} at /T0secretPath.`;

@@ -2,9 +2,7 @@ import { limits } from "../limits.ts";
 import { isComputedNamespace } from "./cluster-namespaces.ts";
 import { readConditionMs } from "./condition.ts";
 import { readMetadata } from "./metadata.ts";
-import { isPlatformNamespace } from "./platform-namespace.ts";
 import { type RawObject, isTrue, toName, toNumber, toObject, toStringMap, parseTimeMs } from "./raw-value.ts";
-import { toObjectKey } from "./record-key.ts";
 import type { ClusterRecord } from "./record.ts";
 
 /**
@@ -36,7 +34,6 @@ export function projectCluster(
     checkinIntervalMs,
     reconnectedMs: 0,
     ...(isRenamed && { deploymentNamespace }),
-    ...readKubeconfigSecret(toObject(object["spec"]), metadata.namespace),
   };
 }
 
@@ -50,15 +47,4 @@ function readCheckin(status: RawObject, creationMs: number): Pick<ClusterRecord,
   const readyBundles = toNumber(toObject(status["summary"])["ready"]);
   if (lastSeenMs !== 0 || resources + readyBundles === 0) return { lastSeenMs };
   return { lastSeenMs: Math.max(readConditionMs(status, "Imported"), creationMs), isLastSeenEstimated: true };
-}
-
-/**
- * The Secret with the Cluster's kubeconfig. A tenant's Cluster may name only a Secret of its own namespace. Otherwise the tenant
- * could declare another namespace's Secret a kubeconfig, and so stop the messages that need it.
- */
-function readKubeconfigSecret(spec: RawObject, ownNamespace: string): Pick<ClusterRecord, "kubeconfigSecret"> {
-  const namespace = toName(spec["kubeConfigSecretNamespace"]) || ownNamespace;
-  const name = toName(spec["kubeConfigSecret"]);
-  const isTrusted = namespace === ownNamespace || isPlatformNamespace(ownNamespace);
-  return name !== "" && isTrusted ? { kubeconfigSecret: toObjectKey(namespace, name) } : {};
 }

@@ -123,8 +123,6 @@ export interface ClusterRecord {
   readonly checkinIntervalMs: number;
   /** `status.namespace`, where its BundleDeployments are. Absent if it is the name that Fleet computes. */
   readonly deploymentNamespace?: string;
-  /** `namespace/name` of the Secret with which Fleet administers the cluster. Absent if its agent registered by itself. */
-  readonly kubeconfigSecret?: string;
 }
 
 export interface ClusterGroupRecord {

@@ -114,7 +114,7 @@ test.concurrent("the same process reports a merge and its rollback to a simulate
     await vi.waitFor(() => expect(project.deployments.at(-1)).toMatchObject({ sha, status: "success" }), soon);
     return sha;
   };
-  const body = { metadata: { name: "gitlab" }, stringData: server.tokens };
+  const body = { metadata: { name: "gitlab", labels: { "signalman.dev/secret": "true" } }, stringData: server.tokens };
   await world.stage.client.request("POST", "/api/v1/namespaces/fleet-default/secrets", { body });
   const auth = { tokenSecretRef: { name: "gitlab", key: "signalman" } };
   const destinations = ["commitStatus", "pullRequestComment", "deployment"].map((kind) => ({

@@ -123,7 +123,11 @@ describe("`send` with a URL in a Secret", () => {
 
   async function sent(stored: string, file = fileOf()) {
     const data = { url: Buffer.from(stored.replace("URL", `${stage.receiverUrl}/hook`)).toString("base64") };
-    stage.objects.create(kinds.secret, { metadata: { name: "slack" }, data }, { nowMs: 0, namespace: "fleet-default" });
+    stage.objects.create(
+      kinds.secret,
+      { metadata: { name: "slack", labels: { "signalman.dev/secret": "true" } }, data },
+      { nowMs: 0, namespace: "fleet-default" },
+    );
     const flags = ["--event=AppFailed", "--allow-egress=127.0.0.0/8", `--kubeconfig=${stage.kubeconfig}`];
     const { stderr } = await runCommand(sendCommand, ["-", ...flags], file);
     return { stderr, paths: stage.receiver.accepted().map((it) => it.path) };

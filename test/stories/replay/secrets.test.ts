@@ -113,7 +113,7 @@ test.each([
 
 test("every recorded object gives the same record after it has gone through `record`", async () => {
   // A recording names no Secret, and a replay reads none.
-  const recordOf = (object: unknown) => ({ ...projectObject(object), kubeconfigSecret: undefined, secretNames: undefined });
+  const recordOf = (object: unknown) => ({ ...projectObject(object), secretNames: undefined });
   for (const file of globSync(`${recordingsFolder}/**/*.jsonl.gz`)) {
     const { changes } = await readRecording(file);
     const differing = changes.find(({ object }) => !isDeepStrictEqual(recordOf(recorded(object)), recordOf(object)));
