@@ -1,4 +1,5 @@
 import { checkSource, type CheckFinding, getValidNotification } from "./check/check-source.ts";
+import { checkRuleEgress } from "./check/check-rule-egress.ts";
 import { checkTenancy } from "./check/check-tenancy.ts";
 import { checkLikelyMistakes, checkLimits, checkTogether } from "./check/check-together.ts";
 import { formatFindings } from "./check/format-findings.ts";
@@ -23,8 +24,20 @@ export const checkCommand = defineCommand("check", async ({ settings, operands, 
   // Above a limit, the Notifications are not compared with each other.
   const compared = excess.length > 0 ? [] : notifications;
   const tenancy = checkTenancy(compared);
-  const findings = [...checked.flatMap((it) => it.findings), ...excess, ...checkTogether(compared), ...tenancy.findings];
-  const suggestions = [...checked.flatMap((it) => it.suggestions), ...tenancy.suggestions, ...checkLikelyMistakes(compared)];
+  const egress = checkRuleEgress(compared, settings.allowEgress);
+  const findings = [
+    ...checked.flatMap((it) => it.findings),
+    ...excess,
+    ...checkTogether(compared),
+    ...tenancy.findings,
+    ...egress.findings,
+  ];
+  const suggestions = [
+    ...checked.flatMap((it) => it.suggestions),
+    ...tenancy.suggestions,
+    ...egress.suggestions,
+    ...checkLikelyMistakes(compared),
+  ];
   const order = new Map(sources.map((it, index) => [it.file, index]));
   const getFileIndex = ({ file }: CheckFinding) => order.get(file) ?? 0;
   findings.sort((one, other) => getFileIndex(one) - getFileIndex(other) || one.line - other.line || one.column - other.column);

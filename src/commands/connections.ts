@@ -41,7 +41,7 @@ export class Connections {
     return connectHosts({
       gitHubClients: async (account, abort) =>
         (await (this.#accounts ??= this.#connectAccounts(readSecret))).getClients(account, abort),
-      fetchTrusting: (ca) => observeWrites(http.createGuardedFetch(ca), (write) => this.onHostWrite(write)),
+      fetchTrusting: (ca, account) => observeWrites(http.createGuardedFetch(ca, account), (write) => this.onHostWrite(write)),
       readSecret,
       now: () => systemClock.now(),
     });
@@ -92,7 +92,7 @@ export class Connections {
       onPushed: () => {},
       onInstalled: () => {},
       fetch: observeWrites(http.unguardedFetch, onWrite),
-      guardedFetch: (ca) => observeWrites(http.createGuardedFetch(ca), onWrite),
+      guardedFetch: (ca, account) => observeWrites(http.createGuardedFetch(ca, account), onWrite),
     });
   }
 }

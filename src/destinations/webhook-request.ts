@@ -1,4 +1,5 @@
 import type { SendOutcome } from "../core/delivery/stream/outcome.ts";
+import { getWebhookEgressUse } from "../core/destination/egress-use.ts";
 import type { WebhookMethod } from "../core/destination/kinds/webhook-config.ts";
 import { toShortHash } from "../core/fleet/short-hash.ts";
 import { limits } from "../core/limits.ts";
@@ -114,6 +115,7 @@ async function buildWebhookRequest(
     body,
     ...(tls !== null && { tls }),
     ...(attempt.rule.owner !== undefined && { owner: attempt.rule.owner }),
+    use: getWebhookEgressUse(config, attempt.rule),
     timeoutMs: config.timeoutMs,
   };
 }

@@ -39,6 +39,10 @@ describe("the request", () => {
         "receiver": "hooks.example.com",
         "timeoutMs": 10000,
         "url": "https://hooks.example.com/services/T0/secret-path",
+        "use": {
+          "hasCredentials": false,
+          "isTenantUrl": false,
+        },
       }
     `);
   });

@@ -45,7 +45,7 @@ export function connectHosts(connections: HostConnections): HostResolver {
     const { ca, credentials } = account;
     const connect = async (signal: AbortSignal) => {
       const secrets = new ValidatingSecretReader(connections, signal);
-      const fetch = fetchTrusting(ca === undefined ? null : await secrets.read(ca, validateCertificates));
+      const fetch = fetchTrusting(ca === undefined ? null : await secrets.read(ca, validateCertificates), account);
       return { fetch, token: await secrets.read(credentials.token, validateToken) };
     };
     return createRestHost(restAdapters[name], { urls, cache, connect, clock: connections.clock });

@@ -1,11 +1,12 @@
 import { Agent } from "undici";
 import type { Clock } from "../clock/clock.ts";
 import { steadyClock } from "../clock/steady-clock.ts";
+import { getAccountEgressUse } from "../core/destination/egress-use.ts";
 import { limits } from "../core/limits.ts";
 import type { HttpRequest, HttpResponse } from "./request.ts";
 import { ConnectionPools, type ConnectorFactory } from "./connection-pools.ts";
 import type { DnsResolver } from "./resolve.ts";
-import { createEgressGuard, type EgressGuard, type EgressSettings } from "./egress.ts";
+import { createEgressGuard, createOwnHostGuard, type EgressSettings, toConnectionUse } from "./egress.ts";
 import { HttpExchange } from "./exchange.ts";
 import { createGuardedConnector } from "./guarded-connector.ts";
 import { type Fetch, type GuardedFetchFactory, createAgentFetch, hostResponseBytesMax } from "./guarded-fetch.ts";
@@ -40,13 +41,11 @@ export interface HttpClient {
   request(request: HttpRequest, signal: AbortSignal): Promise<HttpResponse>;
   /** For a git host that a Notification names, with the same guard. A response above `hostResponseBytesMax` is an error. */
   readonly createGuardedFetch: GuardedFetchFactory;
-  /** A `fetch` for the GitHub in the settings. It uses the proxies but no guard, because the administrator chose the address. */
+  /** A `fetch` for the GitHub in the settings. It uses the proxies, and may reach any address (`createOwnHostGuard`). */
   readonly unguardedFetch: Fetch;
   /** Closes every connection at once. */
   close(): Promise<void>;
 }
-
-const noGuard: EgressGuard = { getBlockReason: () => null, trustsName: () => true };
 
 /** @throws RangeError for an entry of `egress.allow` that is neither an address, a CIDR nor a host suffix. */
 export function createHttpClient({
@@ -56,9 +55,9 @@ export function createHttpClient({
   resolve,
   clock = steadyClock,
 }: HttpClientOptions): HttpClient {
-  const guard = createEgressGuard(egress);
   const options = { timeoutMs: connectTimeoutMs, proxies, beforeSend, ...(resolve !== undefined && { resolve }) };
-  const connector: ConnectorFactory = (tls) => createGuardedConnector(guard, { ...options, tls });
+  const connector: ConnectorFactory = (tls, use) =>
+    createGuardedConnector((protocol) => createEgressGuard(egress, toConnectionUse(use, protocol)), { ...options, tls });
   const pools = new ConnectionPools(connector, {
     connections: limits.hostInFlightMax,
     // The timer of each exchange covers headers and body.
@@ -69,26 +68,29 @@ export function createHttpClient({
     connections: limits.ownerInFlightMax + limits.ownerQueriesMax,
     maxResponseSize: hostResponseBytesMax,
   });
-  const unguardedAgent = new Agent({ connect: createGuardedConnector(noGuard, { ...options, tls: {} }), allowH2: false });
+  const ownConnector = createGuardedConnector((protocol) => createOwnHostGuard(egress, protocol), { ...options, tls: {} });
+  const ownAgent = new Agent({ connect: ownConnector, allowH2: false });
   return {
     async request(request, signal) {
-      const { method, body, receiver, timeoutMs } = request;
+      const { method, body, receiver, timeoutMs, use = { isTenantUrl: false, hasCredentials: false } } = request;
       // A request without Accept-Encoding would allow the receiver every encoding.
       const headers = { "accept-encoding": "identity", ...request.headers };
       const { origin, pathname, search } = parseUrl(request.url, receiver);
       const exchange = new HttpExchange(receiver, beforeSend);
       return exchange.run({ clock, timeoutMs, signal }, () => {
         const sent = { origin, path: pathname + search, method, headers, ...(body !== "" && { body }) };
-        pools.getAgent(request.tls, request.owner).dispatch(sent, exchange);
+        pools.getAgent(request.tls, use, request.owner).dispatch(sent, exchange);
       });
     },
-    createGuardedFetch: (ca) => async (input, init) => {
-      const dispatcher = hostPools.getAgent(ca === null ? undefined : { ca, client: null });
-      return await createAgentFetch(dispatcher, beforeSend)(input, { ...init, redirect: "manual" });
-    },
-    unguardedFetch: createAgentFetch(unguardedAgent, beforeSend),
+    createGuardedFetch:
+      (ca, account = {}) =>
+      async (input, init) => {
+        const dispatcher = hostPools.getAgent(ca === null ? undefined : { ca, client: null }, getAccountEgressUse(account));
+        return await createAgentFetch(dispatcher, beforeSend)(input, { ...init, redirect: "manual" });
+      },
+    unguardedFetch: createAgentFetch(ownAgent, beforeSend),
     async close() {
-      await Promise.all([pools.close(), hostPools.close(), unguardedAgent.destroy()]);
+      await Promise.all([pools.close(), hostPools.close(), ownAgent.destroy()]);
     },
   };
 }

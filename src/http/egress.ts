@@ -1,9 +1,10 @@
 import { isIP } from "node:net";
 import ipaddr from "ipaddr.js";
+import type { EgressUse } from "../core/destination/egress-use.ts";
 
 /** Where requests may go (docs/guide/security.md#outbound-requests). */
 export interface EgressSettings {
-  /** If true, private ranges are blocked too (`--strict-egress`). */
+  /** If true, private ranges are blocked for the platform's URLs too (`--strict-egress`). */
   readonly strict: boolean;
   /**
    * `--allow-egress`: CIDRs or addresses ("10.0.0.0/8", "::1") and host suffixes ("corp.example.com": that host and all below
@@ -33,6 +34,23 @@ export interface EgressGuard {
   trustsName(host: string): boolean;
 }
 
+/** What a guard knows about the connections that it checks. */
+export interface ConnectionUse {
+  readonly isTenantUrl: boolean;
+  /** True if credentials are sent without TLS. */
+  readonly exposesCredentials: boolean;
+}
+
+/** `protocol` is "http:" or "https:". */
+export function toConnectionUse({ isTenantUrl, hasCredentials }: EgressUse, protocol: string): ConnectionUse {
+  return { isTenantUrl, exposesCredentials: hasCredentials && protocol !== "https:" };
+}
+
+// These name neither the host, which may come from a Secret, nor its address, which a tenant could use to map the network.
+const allowRemedy = "An administrator can add the host to egress.allow (--allow-egress).";
+export const tenantUrlReason = `a tenant's own URL may not reach a private address. ${allowRemedy}`;
+export const exposedCredentialsReason = `credentials are not sent over http:// to a public address. Use https://. ${allowRemedy}`;
+
 type Cidr = readonly [ipaddr.IPv4 | ipaddr.IPv6, number];
 
 /**
@@ -47,7 +65,7 @@ const metadataAddresses = new Set(["fd00:ec2::254", "fd20:ce::254", "100.100.100
  */
 const localNat64 = ipaddr.IPv6.parse("64:ff9b:1::");
 
-/** The ipaddr.js ranges of ordinary hosts. `strict` blocks the private ranges. All other ranges are blocked in both modes. */
+/** The ipaddr.js ranges of ordinary hosts. All other ranges are blocked for every URL. */
 const publicRanges = new Set(["unicast"]);
 const privateRanges = new Set(["private", "uniqueLocal", "carrierGradeNat", "benchmarking"]);
 
@@ -58,7 +76,10 @@ export function parseAllowedEgress(entry: string): string {
 }
 
 /** @throws RangeError naming the entry of `allow` that is neither an address, a CIDR nor a host name. */
-export function createEgressGuard(settings: EgressSettings): EgressGuard {
+export function createEgressGuard(
+  settings: EgressSettings,
+  use: ConnectionUse = { isTenantUrl: false, exposesCredentials: false },
+): EgressGuard {
   const cidrs: Cidr[] = [];
   const suffixes: string[] = [];
   for (const entry of settings.allow) {
@@ -77,13 +98,33 @@ export function createEgressGuard(settings: EgressSettings): EgressGuard {
     const inner = extractEmbeddedAddress(parsed);
     if (cidrs.some((cidr) => matches(inner, cidr) || matches(parsed, cidr))) return null;
     const range = getAddressRange(inner);
-    if (publicRanges.has(range)) return null;
+    if (publicRanges.has(range)) return use.exposesCredentials && !trustsName(host) ? exposedCredentialsReason : null;
     const remedy = `${settings.isInteractive === true ? "Add" : "Only an administrator can allow it:"} --allow-egress ${address}.`;
     if (!privateRanges.has(range)) return `${address} is ${describeRange(range)} address. ${remedy}`;
-    if (!settings.strict || trustsName(host)) return null;
+    if (trustsName(host)) return null;
+    if (use.isTenantUrl) return tenantUrlReason;
+    if (!settings.strict) return null;
     return `${address} is ${describeRange(range)} address, and --strict-egress is set. ${remedy}`;
   }
   return { getBlockReason, trustsName };
+}
+
+/**
+ * The guard for the git host in Signalman's settings. The administrator chose it, so it may have any address, as long as its
+ * credentials are not exposed.
+ */
+export function createOwnHostGuard(settings: EgressSettings, protocol: string): EgressGuard {
+  const use = toConnectionUse({ isTenantUrl: false, hasCredentials: true }, protocol);
+  if (!use.exposesCredentials) return { getBlockReason: () => null, trustsName: () => true };
+  const guard = createEgressGuard(settings, use);
+  return {
+    ...guard,
+    getBlockReason: (host, address) => (isPublicAddress(address) ? guard.getBlockReason(host, address) : null),
+  };
+}
+
+function isPublicAddress(address: string): boolean {
+  return ipaddr.isValid(address) && publicRanges.has(getAddressRange(extractEmbeddedAddress(ipaddr.parse(address))));
 }
 
 function getAddressRange(address: ipaddr.IPv4 | ipaddr.IPv6): string {

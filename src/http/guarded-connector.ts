@@ -23,7 +23,16 @@ const unresolvedText = `the host could not be resolved locally. To let the proxy
  * literals (github-facts §6.3), so those are checked here. A name is resolved once, and the connection uses the checked address.
  * A proxy also gets that address, unless `--allow-egress` allows the name (src/http/why-a-proxy-is-given-addresses.md).
  */
-export function createGuardedConnector(guard: EgressGuard, options: ConnectorOptions): buildConnector.connector {
+export function createGuardedConnector(
+  getGuard: (protocol: string) => EgressGuard,
+  options: ConnectorOptions,
+): buildConnector.connector {
+  const connectSecure = createProtocolConnector(getGuard("https:"), options);
+  const connectPlain = createProtocolConnector(getGuard("http:"), options);
+  return (target, callback) => (target.protocol === "https:" ? connectSecure : connectPlain)(target, callback);
+}
+
+function createProtocolConnector(guard: EgressGuard, options: ConnectorOptions): buildConnector.connector {
   const { tls, timeoutMs, proxies, beforeSend } = options;
   const lookup = createCheckedLookup(guard, options.resolve);
   const connect = buildConnector({ ...tls, allowH2: false, lookup: toNodeLookup(lookup), timeout: timeoutMs });

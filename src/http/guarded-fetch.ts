@@ -1,4 +1,5 @@
 import { type Dispatcher, fetch as undiciFetch } from "undici";
+import type { HostAccount } from "../core/destination/account.ts";
 import { ContentEncodingError, checkContentEncoding, parseContentEncodings, type AcceptedEncoding } from "./content-encoding.ts";
 
 /** One response from a GitHub server that a Notification names: 100 pull requests with texts of 64 KiB are 7 MiB. */
@@ -8,7 +9,7 @@ export const hostResponseBytesMax = 16 * 2 ** 20;
 export type Fetch = (input: string | URL | Request, init?: RequestInit) => Promise<Response>;
 
 /** A `fetch` that follows no redirect; the caller handles timeouts. `ca` has the trusted CAs, or is null for the system's. */
-export type GuardedFetchFactory = (ca: string | null) => Fetch;
+export type GuardedFetchFactory = (ca: string | null, account?: Pick<HostAccount, "isTenantUrl">) => Fetch;
 
 /**
  * A `fetch` that offers gzip, unless the caller requests "identity", and rejects a response in any other encoding. For

@@ -1,3 +1,4 @@
+import type { EgressUse } from "../core/destination/egress-use.ts";
 import type { TlsIdentity } from "../secrets/tls-identity.ts";
 
 export interface HttpRequest {
@@ -12,6 +13,8 @@ export interface HttpRequest {
   readonly tls?: TlsIdentity;
   /** The tenant whose connections are used. If absent, the platform's are. */
   readonly owner?: string;
+  /** If absent, the URL is the platform's, and the request has no credentials. */
+  readonly use?: EgressUse;
   readonly timeoutMs: number;
 }
 

@@ -167,16 +167,18 @@ export const settingsTable = {
     flag: "strict-egress",
     fallback: false,
     usedBy: egressCommands,
-    description: "Blocks webhooks to private addresses, in addition to link-local, loopback and metadata addresses.",
+    description: "Blocks private addresses for the URLs of the platform too, and not only for those of tenants.",
   },
   allowEgress: {
     flag: "allow-egress",
+    variable: "SIGNALMAN_ALLOW_EGRESS",
     placeholder: "CIDR|HOST",
     parse: parseAllowedEgress,
     isList: true,
     fallback: [],
-    usedBy: [...egressCommands, "render"],
-    description: "Allows webhooks to addresses and hosts (including subdomains) that are otherwise blocked. Can be repeated.",
+    usedBy: [...egressCommands, "render", "check", "setup", "wait"],
+    description:
+      "Allows requests to addresses and hosts (including subdomains) that are otherwise blocked, and credentials over http:// to them. Can be repeated.",
   },
   repositoryPolicy: {
     flag: "repository-policy",

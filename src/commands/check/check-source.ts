@@ -23,7 +23,7 @@ import { selectsAllGitRepos } from "../../core/notification/resolving/match.ts";
 /** One line of what `check` prints. */
 export interface CheckFinding extends FilePosition {
   readonly file: string;
-  readonly code: ProblemCode;
+  readonly code: ProblemCode | "EgressRefused";
   readonly message: string;
 }
 

@@ -12,6 +12,8 @@ export const storedAccount = z.object({
   host: z.enum(hostNames).exactOptional(),
   /** The configured address, without a trailing slash; "" for the server of Signalman's own account. */
   apiUrl: z.string(),
+  /** Set if a tenant chose `apiUrl`. */
+  isTenantUrl: z.literal(true).exactOptional(),
   sshHost: z.string().exactOptional(),
   /** The CA certificates to trust for this API. Default: the system's. */
   ca: secretReference.exactOptional(),

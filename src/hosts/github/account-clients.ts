@@ -9,7 +9,7 @@ import { type LoadedCredentials, readAccount } from "../shared/read-account.ts";
 const gitHubAccountsMax = 100;
 
 /** The account to authenticate as, and the GitHub instance to connect to. */
-export interface GitHubConnection {
+export interface GitHubConnection extends Pick<HostAccount, "isTenantUrl"> {
   readonly apiUrl: string;
   readonly sshHost?: string | undefined;
   /** Trusted CA certificates (PEM); null for the system's. */
@@ -43,7 +43,7 @@ export class AccountClients {
     if (account === null) return this.#own;
     const secrets = await readAccount(account, new ValidatingSecretReader(this.#source, signal));
     // A tenant's override can give the platform's account another CA. Its clients must not replace those of the platform.
-    const key = JSON.stringify([getAccountKey(account), account.ca]);
+    const key = JSON.stringify([getAccountKey(account), account.ca, account.isTenantUrl]);
     const secretsHash = hash("sha256", JSON.stringify(secrets), "hex");
     const cached = this.#cache.get(key);
     const clients = cached?.secretsHash === secretsHash ? cached.clients : this.#connect(toConnection(account, secrets));
@@ -55,9 +55,9 @@ export class AccountClients {
 }
 
 function toConnection(
-  { apiUrl, sshHost, credentials }: HostAccount,
+  { credentials, ...account }: HostAccount,
   secrets: Pick<GitHubConnection, "ca" | "credentials">,
 ): GitHubConnection {
   const { namespace, name } = credentials.kind === "token" ? credentials.token : credentials.privateKey;
-  return { apiUrl, sshHost, ...secrets, name: `${namespace}/${name}` };
+  return { ...account, ...secrets, name: `${namespace}/${name}` };
 }

@@ -61,11 +61,12 @@ export async function startGitHub(options: StartGitHubOptions): Promise<GitHubSe
 type TransportParams = Omit<GitHubConnection, "credentials"> & Required<Pick<ThrottledFetchOptions, "limitScope">>;
 
 /** The base URL, hosts and `fetch` of a connection. Each account is throttled separately, because it has its own rate limits. */
-function createTransport({ apiUrl, sshHost, ca, name, limitScope }: TransportParams, options: StartGitHubOptions) {
+function createTransport(connection: TransportParams, options: StartGitHubOptions) {
+  const { apiUrl, sshHost, ca, name, limitScope } = connection;
   const { settings, clock, metrics, fetch = globalThis.fetch, guardedFetch } = options;
   const isOwn = apiUrl === "";
   const { apiUrl: baseUrl, hosts } = isOwn ? getOwnGitHubUrls(settings) : addSshHost(getGitHubUrlsByApi(apiUrl), sshHost);
-  const followingFetch = followRenames({ clock, fetch: isOwn ? fetch : guardedFetch(ca) });
+  const followingFetch = followRenames({ clock, fetch: isOwn ? fetch : guardedFetch(ca, connection) });
   const onResponse = (response: Response) => countResponse(metrics, { response, name });
   return {
     baseUrl,

@@ -13,6 +13,7 @@ import {
   findTargetSpec,
   buildTargetSet,
 } from "./target-set.ts";
+import { markTenantUrl } from "./tenant-url.ts";
 import { findMarkNameOrigin } from "./trace-rule.ts";
 import type { LevelSpec } from "../schema/target-spec.ts";
 
@@ -48,7 +49,7 @@ function mergeRules(chain: Chain, options: MergeOptions): Rule[] {
   const targets = buildTargetSet(listSpecs(chain));
   return targets.targets
     .flatMap((target) => buildTargetRules(chain, { ...options, targets, target }))
-    .map((it) => addOrigins(it, chain));
+    .map((it) => addOrigins(markTenantUrl(it, chain), chain));
 }
 
 /** Adds the rule's origins: its levels, its owner, and where the name of its marks is configured. */
