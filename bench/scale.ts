@@ -158,7 +158,7 @@ export async function prepare({ api: { client }, github, receiver }: Stand, roll
     await create(client, bundle(rollout));
   }
   const destinations = [
-    { name: "status", github: { commitStatus: {} } },
+    { name: "status", github: { commitStatus: { scope: "gitRepo" } } },
     { name: "hook", webhook: { url: receiver.url } },
   ];
   await create(client, notification(destinations));

@@ -5,7 +5,7 @@ import { atMost, type Figure, percentile } from "../figure.ts";
 const gitRepos = 4;
 const mergeEveryMs = 120_000;
 const destinations = [
-  { name: "status", github: { commitStatus: {} } },
+  { name: "status", github: { commitStatus: { scope: "gitRepo" } } },
   { name: "pr", github: { pullRequestComment: {} } },
   { name: "chat", webhook: { url: `https://${receivers.latest}/hook` } },
 ];

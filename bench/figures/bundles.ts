@@ -128,7 +128,7 @@ async function prepare({ api }: Stand, parts: ReturnType<typeof partsOf>): Promi
   for (const it of parts) await create(client, bundle(it));
   showReady(api, parts);
   const destinations = [
-    { name: "status", unchanged: "skip", github: { commitStatus: {} } },
+    { name: "status", unchanged: "skip", github: { commitStatus: { scope: "gitRepo" } } },
     { name: "comment", unchanged: "skip", github: { pullRequestComment: {} } },
     { name: "history", history: {} },
   ];

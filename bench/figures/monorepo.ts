@@ -50,7 +50,7 @@ export async function playMerges({
   unchanged: "report" | "skip";
 }): Promise<{ played: Monorepo; worst: Cost }> {
   const destinations = [
-    { name: "status", unchanged, github: { commitStatus: {} } },
+    { name: "status", unchanged, github: { commitStatus: { scope: "gitRepo" } } },
     { name: "pr", unchanged, github: { pullRequestComment: {} } },
     { name: "chat", unchanged, webhook: { url: `https://${receivers.latest}/hook` } },
   ];

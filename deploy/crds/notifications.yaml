@@ -394,7 +394,7 @@ spec:
                               scope:
                                 description: "apps reports only on the apps that the commit changed. gitRepo reports on all apps in the GitRepo. Gates, groups and
                                   destinations that omit GitRepoDeploying, GitRepoReady or GitRepoFailed always cover all apps.
-                                  Default: gitRepo."
+                                  Default: apps."
                                 type: string
                                 enum:
                                   - gitRepo
@@ -443,7 +443,7 @@ spec:
                               scope:
                                 description: "apps reports only on the apps that the commit changed. gitRepo reports on all apps in the GitRepo. Gates, groups and
                                   destinations that omit GitRepoDeploying, GitRepoReady or GitRepoFailed always cover all apps.
-                                  Default: gitRepo."
+                                  Default: apps."
                                 type: string
                                 enum:
                                   - gitRepo
@@ -473,7 +473,7 @@ spec:
                               announceFailures:
                                 description: "Posts one additional comment that mentions the author if the pull request's change fails or is rolled back after the
                                   first comment was posted. (Editing a comment does not notify anyone.) The additional comment is
-                                  updated on recovery. Default: false."
+                                  updated on recovery. Default: true."
                                 type: boolean
                               cherryPicks:
                                 description: "Also comments on the original pull request of a commit created by git cherry-pick -x. Default: false."
@@ -658,7 +658,7 @@ spec:
                               scope:
                                 description: "apps reports only on the apps that the commit changed. gitRepo reports on all apps in the GitRepo. Gates, groups and
                                   destinations that omit GitRepoDeploying, GitRepoReady or GitRepoFailed always cover all apps.
-                                  Default: gitRepo."
+                                  Default: apps."
                                 type: string
                                 enum:
                                   - gitRepo
@@ -714,7 +714,7 @@ spec:
                               announceFailures:
                                 description: "Posts one additional comment that mentions the author if the pull request's change fails or is rolled back after the
                                   first comment was posted. (Editing a comment does not notify anyone.) The additional comment is
-                                  updated on recovery. Default: false."
+                                  updated on recovery. Default: true."
                                 type: boolean
                               cherryPicks:
                                 description: "Also comments on the original pull request of a commit created by git cherry-pick -x. Default: false."
@@ -836,7 +836,7 @@ spec:
                               scope:
                                 description: "apps reports only on the apps that the commit changed. gitRepo reports on all apps in the GitRepo. Gates, groups and
                                   destinations that omit GitRepoDeploying, GitRepoReady or GitRepoFailed always cover all apps.
-                                  Default: gitRepo."
+                                  Default: apps."
                                 type: string
                                 enum:
                                   - gitRepo
@@ -889,7 +889,7 @@ spec:
                               announceFailures:
                                 description: "Posts one additional comment that mentions the author if the pull request's change fails or is rolled back after the
                                   first comment was posted. (Editing a comment does not notify anyone.) The additional comment is
-                                  updated on recovery. Default: false."
+                                  updated on recovery. Default: true."
                                 type: boolean
                               cherryPicks:
                                 description: "Also comments on the original pull request of a commit created by git cherry-pick -x. Default: false."
@@ -1849,7 +1849,7 @@ spec:
                                     scope:
                                       description: "apps reports only on the apps that the commit changed. gitRepo reports on all apps in the GitRepo. Gates, groups and
                                         destinations that omit GitRepoDeploying, GitRepoReady or GitRepoFailed always cover all
-                                        apps. Default: gitRepo."
+                                        apps. Default: apps."
                                       type: string
                                       enum:
                                         - gitRepo
@@ -1898,7 +1898,7 @@ spec:
                                     scope:
                                       description: "apps reports only on the apps that the commit changed. gitRepo reports on all apps in the GitRepo. Gates, groups and
                                         destinations that omit GitRepoDeploying, GitRepoReady or GitRepoFailed always cover all
-                                        apps. Default: gitRepo."
+                                        apps. Default: apps."
                                       type: string
                                       enum:
                                         - gitRepo
@@ -1928,7 +1928,7 @@ spec:
                                     announceFailures:
                                       description: "Posts one additional comment that mentions the author if the pull request's change fails or is rolled back after the
                                         first comment was posted. (Editing a comment does not notify anyone.) The additional
-                                        comment is updated on recovery. Default: false."
+                                        comment is updated on recovery. Default: true."
                                       type: boolean
                                     cherryPicks:
                                       description: "Also comments on the original pull request of a commit created by git cherry-pick -x. Default: false."
@@ -2114,7 +2114,7 @@ spec:
                                     scope:
                                       description: "apps reports only on the apps that the commit changed. gitRepo reports on all apps in the GitRepo. Gates, groups and
                                         destinations that omit GitRepoDeploying, GitRepoReady or GitRepoFailed always cover all
-                                        apps. Default: gitRepo."
+                                        apps. Default: apps."
                                       type: string
                                       enum:
                                         - gitRepo
@@ -2170,7 +2170,7 @@ spec:
                                     announceFailures:
                                       description: "Posts one additional comment that mentions the author if the pull request's change fails or is rolled back after the
                                         first comment was posted. (Editing a comment does not notify anyone.) The additional
-                                        comment is updated on recovery. Default: false."
+                                        comment is updated on recovery. Default: true."
                                       type: boolean
                                     cherryPicks:
                                       description: "Also comments on the original pull request of a commit created by git cherry-pick -x. Default: false."
@@ -2293,7 +2293,7 @@ spec:
                                     scope:
                                       description: "apps reports only on the apps that the commit changed. gitRepo reports on all apps in the GitRepo. Gates, groups and
                                         destinations that omit GitRepoDeploying, GitRepoReady or GitRepoFailed always cover all
-                                        apps. Default: gitRepo."
+                                        apps. Default: apps."
                                       type: string
                                       enum:
                                         - gitRepo
@@ -2346,7 +2346,7 @@ spec:
                                     announceFailures:
                                       description: "Posts one additional comment that mentions the author if the pull request's change fails or is rolled back after the
                                         first comment was posted. (Editing a comment does not notify anyone.) The additional
-                                        comment is updated on recovery. Default: false."
+                                        comment is updated on recovery. Default: true."
                                       type: boolean
                                     cherryPicks:
                                       description: "Also comments on the original pull request of a commit created by git cherry-pick -x. Default: false."

@@ -23,15 +23,16 @@ export function labelsOf(stage: string): Readonly<Record<string, string>> {
   return stage === "" ? {} : { stage };
 }
 
+/** Every commit gets the outcome of the whole GitRepo, and every pull request has one comment. */
 const plainDestinations = [
-  { name: "status", github: { commitStatus: {} } },
-  { name: "pr", github: { pullRequestComment: {} } },
+  { name: "status", github: { commitStatus: { scope: "gitRepo" } } },
+  { name: "pr", github: { pullRequestComment: { announceFailures: false } } },
 ] as const;
 
-/** What the chart installs with `recommended=byApp`. */
+/** What the chart installs. */
 export const recommendedDestinations = [
-  { name: "status", unchanged: "skip", github: { commitStatus: { scope: "apps" } } },
-  { name: "pr", unchanged: "skip", github: { pullRequestComment: { announceFailures: true } } },
+  { name: "status", unchanged: "skip", github: { commitStatus: {} } },
+  { name: "pr", unchanged: "skip", github: { pullRequestComment: {} } },
   { name: "history", history: {} },
 ] as const;
 
@@ -87,7 +88,7 @@ export function simulatedNotification(
     });
   if (marksMore)
     destinations.push(
-      { name: "check", github: { checkRun: {} } },
+      { name: "check", github: { checkRun: { scope: "gitRepo" } } },
       { name: "environment", unchanged: "report", github: { deployment: {} } },
       { name: "workflows", github: { repositoryDispatch: {} } },
     );

@@ -18,7 +18,10 @@ export const simulatedTeam: NotificationMaker = ({ isSuspended, generation, name
         events: ["GitRepoDeploying", "GitRepoReady", "GitRepoFailed", "GitRepoRolledBack", "GitRepoDegraded"],
         webhook: { url: `https://${receivers.team}/hook` },
       },
-      { name: "mark", github: { commitStatus: { context: `${teamName}/{{gitRepo.namespace}}/{{gitRepo.name}}` } } },
+      {
+        name: "mark",
+        github: { commitStatus: { scope: "gitRepo", context: `${teamName}/{{gitRepo.namespace}}/{{gitRepo.name}}` } },
+      },
     ],
     ...(isSuspended ? { suspend: true } : {}),
   },

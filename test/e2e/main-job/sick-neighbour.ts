@@ -24,8 +24,8 @@ export async function playSickNeighbour(world: GiteaStage, expect: ExpectStatic)
     return (await promisify(execFile)("bin/signalman", args, { env })).stdout;
   };
   const destinations = [
-    { name: "status", gitea: { ...world.account(), commitStatus: { scope: "apps" } } },
-    { name: "whole", gitea: { ...world.account(), commitStatus: { context: whole } } },
+    { name: "status", gitea: { ...world.account(), commitStatus: {} } },
+    { name: "whole", gitea: { ...world.account(), commitStatus: { scope: "gitRepo", context: whole } } },
   ];
   // A Modified app fails only after errorGrace.
   await world.notify("duo", { gitRepos: { names: ["duo"] }, timing: { settle: "500ms", errorGrace: "10s" }, destinations });

@@ -79,9 +79,11 @@ test("a repository on another SSH host is reported once that host is named", asy
   };
   const sshHost = "git-ssh.example.com";
   expect(await played("github: { commitStatus: {} }")).toContain("set GHE_SSH_HOST");
-  expect(await played("github: { commitStatus: {} }", { GHE_SSH_HOST: sshHost })).toContain("Deployed to");
+  expect(await played("github: { commitStatus: { scope: gitRepo } }", { GHE_SSH_HOST: sshHost })).toContain("Deployed to");
   for (const host of ["gitea", "gitlab"]) {
     expect(await played(`${host}: { ${account}, commitStatus: {} }`)).toContain(`set ${host}.sshHost: ${sshHost}`);
-    expect(await played(`${host}: { ${account}, commitStatus: {}, sshHost: ${sshHost} }`)).toContain("Deployed to");
+    expect(await played(`${host}: { ${account}, commitStatus: { scope: gitRepo }, sshHost: ${sshHost} }`)).toContain(
+      "Deployed to",
+    );
   }
 });

@@ -78,7 +78,7 @@ test.each([
 ])("renaming %s to %s repeats nothing, also in the destinations that it adds", async (before, after) => {
   await using world = await start();
   const added = [
-    { name: "pr", github: { pullRequestComment: {} } },
+    { name: "pr", github: { pullRequestComment: { announceFailures: false } } },
     { name: "log", webhook: { url: url("log") } },
   ];
   const spec = of("shop", { destinations: [pagerAt("shop"), ...added] });

@@ -240,7 +240,7 @@ function specOf(url: string, { hasStages = false, stages = usualStages, logsApps
   }));
   return {
     destinations: [
-      { name: "status", unchanged, github: { commitStatus } },
+      { name: "status", unchanged, github: { commitStatus: { scope: "gitRepo", ...commitStatus } } },
       { name: "comment", unchanged: "skip", github: { pullRequestComment: { announceFailures: true } } },
       { name: "chat", unchanged: "skip", events, webhook: { url, format: "template", body, mentions } },
       { name: "history", history: {} },

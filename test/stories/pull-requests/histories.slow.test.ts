@@ -30,7 +30,7 @@ test.each([
   { which: "a thousand seeds", drawn: Array.from({ length: 1_000 }, (_, seed) => seed), kindsMin: 4 },
 ])("at least half of $which have the README's settings, and the others differ", ({ drawn, kindsMin }) => {
   const { unchanged, github } = readmeInstall().spec.destinations.find((it) => it.github?.["commitStatus"])!;
-  const installed = JSON.stringify({ unchanged, ...github!["commitStatus"] });
+  const installed = JSON.stringify({ unchanged, scope: "apps", ...github!["commitStatus"] });
   const settings = drawn.map(drawStory).map((it) => JSON.stringify({ unchanged: it.unchanged, scope: it.scope }));
   expect(settings.filter((it) => it === installed).length).toBeGreaterThanOrEqual(drawn.length / 2);
   expect(new Set(settings).size).toBeGreaterThanOrEqual(kindsMin);

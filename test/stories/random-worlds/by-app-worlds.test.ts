@@ -1,24 +1,14 @@
-import { readFileSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
 import { expect, test } from "vitest";
-import { parse } from "yaml";
 import { check } from "../../../simulator/checkers/index.ts";
 import { play } from "../../../simulator/simulation/play.ts";
 import { sabotageSeeds } from "../../../simulator/simulation/sabotage-seeds.ts";
 import { sabotages } from "../../../simulator/simulation/sabotages.ts";
 import { noSeams } from "../../../simulator/simulation/seams.ts";
 import { SimulatedWorld } from "../../../simulator/simulation/simulated-world.ts";
+import { readmeInstall } from "../../support/samples/readme-install.ts";
 
-const autoValues = new URL("../../../deploy/chart/files/auto-values.yaml", import.meta.url);
-const chart = parse(readFileSync(autoValues, "utf8")) as Record<string, { recommended: unknown }>;
-const [unchanged, scope, announceFailures] = ["unchanged", "scope", "announceFailures"].map(
-  (it) => chart[`clusterNotification.${it}`]!.recommended,
-);
-const installed = [
-  { name: "status", unchanged, github: { commitStatus: { scope } } },
-  { name: "pr", unchanged, github: { pullRequestComment: { announceFailures } } },
-  { name: "history", history: {} },
-];
+const installed = readmeInstall().spec.destinations;
 
 function hasInstalledSettings(seed: number): boolean {
   const { notification } = new SimulatedWorld({ seed, seams: noSeams });

@@ -57,8 +57,8 @@ async function replay(file: string, { as = (it: Recording) => it, isByApp = true
   const isBesideGitea = file.startsWith("beside-gitea/");
   const onHost = (kind: object) => (isBesideGitea ? { gitea: { ...gitea, ...kind } } : { github: kind });
   const destinations = [
-    { name: "status", unchanged: "skip", ...onHost({ commitStatus: {} }) },
-    { name: "comment", unchanged: "skip", ...onHost({ pullRequestComment: {} }) },
+    { name: "status", unchanged: "skip", ...onHost({ commitStatus: { scope: "gitRepo" } }) },
+    { name: "comment", unchanged: "skip", ...onHost({ pullRequestComment: { announceFailures: false } }) },
     ...(isByApp ? destinationsByApp(onHost) : []),
   ];
   const notifications = Object.entries({ deployments: { destinations }, slack: recipeSpec("slack") }).map(([name, spec]) => ({

@@ -29,7 +29,7 @@ const notification = (namespace: string, timing: object) => ({
   spec: {
     timing,
     destinations: [
-      { name: "status", github: { commitStatus: {} } },
+      { name: "status", github: { commitStatus: { scope: "gitRepo" } } },
       { name: "hook", webhook: { url: "https://hooks.example.com/x" } },
     ],
   },

@@ -128,7 +128,7 @@ class Player {
     },
     suspend: () => this.#suspend(true),
     resume: () => this.#suspend(false),
-    context: ([context = ""]) => this.#write("status", { github: { commitStatus: { context } } }),
+    context: ([context = ""]) => this.#write("status", { github: { commitStatus: { scope: "gitRepo", context } } }),
     destination: ([name = "", ...json]) => this.#write(name, JSON.parse(json.join(" ")) as object),
     target: (names) =>
       this.#writeSpec(

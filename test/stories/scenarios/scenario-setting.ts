@@ -13,23 +13,25 @@ const events = ["GitRepoDeploying", "GitRepoReady", "GitRepoFailed", "GitRepoRol
 
 /** The destinations that a scenario may name. `log` has `order: every` and gets all events. */
 const destinations: Readonly<Record<string, object>> = {
-  status: { name: "status", github: { commitStatus: {} } },
+  status: { name: "status", github: { commitStatus: { scope: "gitRepo" } } },
   /** The status of the README's install. It replaces `status`. */
   apps: recommendedDestinations[0],
   /** Holds a context that `status` can collide with when its own context changes. */
-  holder: { name: "holder", github: { commitStatus: { context: "deploy/shop/held" } } },
+  holder: { name: "holder", github: { commitStatus: { scope: "gitRepo", context: "deploy/shop/held" } } },
   gate: { name: "gate", github: { commitStatus: { healthyFor: "30m" } } },
   graced: { name: "graced", github: { commitStatus: { healthyFor: "30m", unreadyGrace: "2m" } } },
   /** One status for all GitRepos of a repository. */
   group: { name: "group", github: { commitStatus: { group: "repository" } } },
-  check: { name: "check", github: { checkRun: {} } },
+  check: { name: "check", github: { checkRun: { scope: "gitRepo" } } },
   environment: { name: "environment", github: { deployment: {} } },
   workflows: { name: "workflows", github: { repositoryDispatch: {} } },
-  pr: { name: "pr", github: { pullRequestComment: {} } },
-  ringing: { name: "ringing", github: { pullRequestComment: { announceFailures: true } } },
+  pr: { name: "pr", github: { pullRequestComment: { announceFailures: false } } },
+  ringing: { name: "ringing", github: { pullRequestComment: {} } },
   followed: {
     name: "followed",
-    github: { pullRequestComment: { cherryPicks: true, previews: true, sources: { cart: "acme/cart" } } },
+    github: {
+      pullRequestComment: { announceFailures: false, cherryPicks: true, previews: true, sources: { cart: "acme/cart" } },
+    },
   },
   chat: { name: "chat", webhook: { url: `https://${receivers.latest}/hook` } },
   log: { name: "log", order: "every", events, webhook: { url: `https://${receivers.every}/hook` } },

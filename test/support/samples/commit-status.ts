@@ -1,6 +1,6 @@
 import type { CommitStatusConfig } from "../../../src/core/notification/rule.ts";
 
-/** A commit status with the default settings. */
+/** A commit status with `scope: gitRepo`, and otherwise the default settings. */
 export const sampleCommitStatus: CommitStatusConfig = {
   type: "commitStatus",
   context: "",

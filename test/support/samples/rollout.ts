@@ -84,7 +84,7 @@ const defaults: Record<DestinationConfig["type"], readonly EventType[]> = {
 
 const configs: { [Type in DestinationConfig["type"]]: Extract<DestinationConfig, { type: Type }> } = {
   commitStatus: sampleCommitStatus,
-  checkRun: hostKinds.checkRun.config({}),
+  checkRun: hostKinds.checkRun.config({ scope: "gitRepo" }),
   deployment: hostKinds.deployment.config({}),
   environment: hostKinds.environment.config({}),
   repositoryDispatch: { type: "repositoryDispatch", eventType: "fleet" },

@@ -526,7 +526,7 @@ spec:
                               scope:
                                 description: "apps reports only on the apps that the commit changed. gitRepo reports on all apps in the GitRepo. Gates, groups and
                                   destinations that omit GitRepoDeploying, GitRepoReady or GitRepoFailed always cover all apps.
-                                  Default: gitRepo."
+                                  Default: apps."
                                 type: string
                                 enum:
                                   - gitRepo
@@ -575,7 +575,7 @@ spec:
                               scope:
                                 description: "apps reports only on the apps that the commit changed. gitRepo reports on all apps in the GitRepo. Gates, groups and
                                   destinations that omit GitRepoDeploying, GitRepoReady or GitRepoFailed always cover all apps.
-                                  Default: gitRepo."
+                                  Default: apps."
                                 type: string
                                 enum:
                                   - gitRepo
@@ -605,7 +605,7 @@ spec:
                               announceFailures:
                                 description: "Posts one additional comment that mentions the author if the pull request's change fails or is rolled back after the
                                   first comment was posted. (Editing a comment does not notify anyone.) The additional comment is
-                                  updated on recovery. Default: false."
+                                  updated on recovery. Default: true."
                                 type: boolean
                               cherryPicks:
                                 description: "Also comments on the original pull request of a commit created by git cherry-pick -x. Default: false."
@@ -811,7 +811,7 @@ spec:
                               scope:
                                 description: "apps reports only on the apps that the commit changed. gitRepo reports on all apps in the GitRepo. Gates, groups and
                                   destinations that omit GitRepoDeploying, GitRepoReady or GitRepoFailed always cover all apps.
-                                  Default: gitRepo."
+                                  Default: apps."
                                 type: string
                                 enum:
                                   - gitRepo
@@ -867,7 +867,7 @@ spec:
                               announceFailures:
                                 description: "Posts one additional comment that mentions the author if the pull request's change fails or is rolled back after the
                                   first comment was posted. (Editing a comment does not notify anyone.) The additional comment is
-                                  updated on recovery. Default: false."
+                                  updated on recovery. Default: true."
                                 type: boolean
                               cherryPicks:
                                 description: "Also comments on the original pull request of a commit created by git cherry-pick -x. Default: false."
@@ -1003,7 +1003,7 @@ spec:
                               scope:
                                 description: "apps reports only on the apps that the commit changed. gitRepo reports on all apps in the GitRepo. Gates, groups and
                                   destinations that omit GitRepoDeploying, GitRepoReady or GitRepoFailed always cover all apps.
-                                  Default: gitRepo."
+                                  Default: apps."
                                 type: string
                                 enum:
                                   - gitRepo
@@ -1056,7 +1056,7 @@ spec:
                               announceFailures:
                                 description: "Posts one additional comment that mentions the author if the pull request's change fails or is rolled back after the
                                   first comment was posted. (Editing a comment does not notify anyone.) The additional comment is
-                                  updated on recovery. Default: false."
+                                  updated on recovery. Default: true."
                                 type: boolean
                               cherryPicks:
                                 description: "Also comments on the original pull request of a commit created by git cherry-pick -x. Default: false."
@@ -2181,7 +2181,7 @@ spec:
                                     scope:
                                       description: "apps reports only on the apps that the commit changed. gitRepo reports on all apps in the GitRepo. Gates, groups and
                                         destinations that omit GitRepoDeploying, GitRepoReady or GitRepoFailed always cover all
-                                        apps. Default: gitRepo."
+                                        apps. Default: apps."
                                       type: string
                                       enum:
                                         - gitRepo
@@ -2230,7 +2230,7 @@ spec:
                                     scope:
                                       description: "apps reports only on the apps that the commit changed. gitRepo reports on all apps in the GitRepo. Gates, groups and
                                         destinations that omit GitRepoDeploying, GitRepoReady or GitRepoFailed always cover all
-                                        apps. Default: gitRepo."
+                                        apps. Default: apps."
                                       type: string
                                       enum:
                                         - gitRepo
@@ -2260,7 +2260,7 @@ spec:
                                     announceFailures:
                                       description: "Posts one additional comment that mentions the author if the pull request's change fails or is rolled back after the
                                         first comment was posted. (Editing a comment does not notify anyone.) The additional
-                                        comment is updated on recovery. Default: false."
+                                        comment is updated on recovery. Default: true."
                                       type: boolean
                                     cherryPicks:
                                       description: "Also comments on the original pull request of a commit created by git cherry-pick -x. Default: false."
@@ -2467,7 +2467,7 @@ spec:
                                     scope:
                                       description: "apps reports only on the apps that the commit changed. gitRepo reports on all apps in the GitRepo. Gates, groups and
                                         destinations that omit GitRepoDeploying, GitRepoReady or GitRepoFailed always cover all
-                                        apps. Default: gitRepo."
+                                        apps. Default: apps."
                                       type: string
                                       enum:
                                         - gitRepo
@@ -2523,7 +2523,7 @@ spec:
                                     announceFailures:
                                       description: "Posts one additional comment that mentions the author if the pull request's change fails or is rolled back after the
                                         first comment was posted. (Editing a comment does not notify anyone.) The additional
-                                        comment is updated on recovery. Default: false."
+                                        comment is updated on recovery. Default: true."
                                       type: boolean
                                     cherryPicks:
                                       description: "Also comments on the original pull request of a commit created by git cherry-pick -x. Default: false."
@@ -2660,7 +2660,7 @@ spec:
                                     scope:
                                       description: "apps reports only on the apps that the commit changed. gitRepo reports on all apps in the GitRepo. Gates, groups and
                                         destinations that omit GitRepoDeploying, GitRepoReady or GitRepoFailed always cover all
-                                        apps. Default: gitRepo."
+                                        apps. Default: apps."
                                       type: string
                                       enum:
                                         - gitRepo
@@ -2713,7 +2713,7 @@ spec:
                                     announceFailures:
                                       description: "Posts one additional comment that mentions the author if the pull request's change fails or is rolled back after the
                                         first comment was posted. (Editing a comment does not notify anyone.) The additional
-                                        comment is updated on recovery. Default: false."
+                                        comment is updated on recovery. Default: true."
                                       type: boolean
                                     cherryPicks:
                                       description: "Also comments on the original pull request of a commit created by git cherry-pick -x. Default: false."

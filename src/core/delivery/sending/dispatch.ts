@@ -4,7 +4,7 @@ import type { EndpointAddress } from "../stream/endpoint.ts";
 import { recordIntent, isIntentStored } from "../storage/intent.ts";
 import { getDestinationTraits } from "../../destination/traits.ts";
 import { isWebhook } from "../../destination/kinds.ts";
-import { hasOtherWording } from "../stream/received.ts";
+import { hasOtherWording, isShownForWholeGitRepo } from "../stream/received.ts";
 import { listPossiblePositions } from "../stream/receiver-position.ts";
 import { numberHead, clearHeadId, clearUnanswered } from "../stream/queue.ts";
 import { isUnsettledEvent } from "../stream/event-meaning.ts";
@@ -205,7 +205,7 @@ function createSend(state: DeliveryState, due: DueMessage, now: number): Deliver
   // The destination chooses the write budget by `isUnchanged`, so the flag is dropped if a real change waits behind the message.
   const { isUnchanged: _, ...withoutFlag } = message;
   const linked = setBoardUrl(rule, hasOnlyUnchanged(stream) ? message : withoutFlag);
-  const keepsPending = head.verify && hasOtherWording(stream);
+  const keepsPending = head.verify && (hasOtherWording(stream) || isShownForWholeGitRepo(stream, message));
   const sent = { stream: stream.key, rule, message: linked, verify: head.verify, keepsPending };
   return [{ kind: "send", send: { ...sent, ...getReceiverContext(stream, rule) } }];
 }

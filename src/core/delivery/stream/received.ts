@@ -110,7 +110,22 @@ export function hasOtherWording({ destinationType, shownText, wording }: Receive
  * only shown with the next update.
  */
 export function isOnlyReworded(received: ReceivedState, text: string): boolean {
-  return hasOtherWording(received) && received.shownText.split(" ", 1)[0] === text.split(" ", 1)[0];
+  return hasOtherWording(received) && haveSameState(received.shownText, text);
+}
+
+/**
+ * True if the receiver already shows the state of this message with `scope: apps`, in the words of `scope: gitRepo`. A change of
+ * the scope, or of its default, is not an update.
+ */
+export function isShownForWholeGitRepo({ destinationType, shownText }: ReceivedState, message: Message): boolean {
+  const { own, ...ofGitRepo } = message;
+  if (own === undefined) return false;
+  const text = computeShownText(destinationType, message);
+  return text !== shownText && haveSameState(text, shownText) && computeShownText(destinationType, ofGitRepo) === shownText;
+}
+
+function haveSameState(text: string, other: string): boolean {
+  return text.split(" ", 1)[0] === other.split(" ", 1)[0];
 }
 
 /** Makes `text` the base for later comparisons, without sending it. */

@@ -27,7 +27,7 @@ const schema = z
 export const checkRun: HostKind<typeof schema, CheckRunConfig> = {
   type: "checkRun",
   schema,
-  config: ({ detailsUrl = "", scope }) => ({ type: "checkRun", detailsUrl, ...(scope === "apps" && { scope }) }),
+  config: ({ detailsUrl = "", scope = "apps" }) => ({ type: "checkRun", detailsUrl, ...(scope === "apps" && { scope }) }),
   onByDefault: markEvents,
   traits: { ...noTraits, marksCommits: true, followsText: "closely", namesPullRequests: true },
   naming: { noun: "check run", getName: (_, scope) => `${formatDefaultContext(scope)} rollout`, toSpec: () => ({}) },

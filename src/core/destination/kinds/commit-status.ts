@@ -99,7 +99,8 @@ export const commitStatus: HostKind<typeof schema, CommitStatusConfig> = {
       pullRequestHeads: false,
       ...(unreadyGraceMs > 0 && { unreadyGraceMs }),
     };
-    const scope = spec.scope === "apps" && group === "gitRepo" && healthyForMs === null && ({ scope: "apps" } as const);
+    const coversAllApps = spec.scope === "gitRepo" || group === "repository" || healthyForMs !== null;
+    const scope = !coversAllApps && ({ scope: "apps" } as const);
     return { type: "commitStatus", context, description, group, pullRequestHeads, targetUrl, ...gate, ...scope };
   },
   onByDefault: markEvents,

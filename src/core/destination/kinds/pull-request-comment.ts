@@ -46,7 +46,7 @@ const schema = z
       .boolean()
       .optional()
       .describe(
-        "Posts one additional comment that mentions the author if the pull request's change fails or is rolled back after the first comment was posted. (Editing a comment does not notify anyone.) The additional comment is updated on recovery. Default: false.",
+        "Posts one additional comment that mentions the author if the pull request's change fails or is rolled back after the first comment was posted. (Editing a comment does not notify anyone.) The additional comment is updated on recovery. Default: true.",
       ),
     cherryPicks: z
       .boolean()
@@ -67,7 +67,12 @@ const schema = z
 export const pullRequestComment: HostKind<typeof schema, PullRequestCommentConfig> = {
   type: "pullRequestComment",
   schema,
-  config: ({ body = "", ...options }) => ({ type: "pullRequestComment", body, ...options }),
+  config: ({ body = "", announceFailures = true, ...options }) => ({
+    type: "pullRequestComment",
+    body,
+    announceFailures,
+    ...options,
+  }),
   onByDefault: hostEvents,
   traits: { ...noTraits, followsText: "loosely", keepsRow: true, namesPullRequests: true },
   naming: null,

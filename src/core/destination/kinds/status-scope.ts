@@ -5,5 +5,5 @@ export const statusScopeSchema = z
   .enum(["gitRepo", "apps"])
   .optional()
   .describe(
-    "apps reports only on the apps that the commit changed. gitRepo reports on all apps in the GitRepo. Gates, groups and destinations that omit GitRepoDeploying, GitRepoReady or GitRepoFailed always cover all apps. Default: gitRepo.",
+    "apps reports only on the apps that the commit changed. gitRepo reports on all apps in the GitRepo. Gates, groups and destinations that omit GitRepoDeploying, GitRepoReady or GitRepoFailed always cover all apps. Default: apps.",
   );

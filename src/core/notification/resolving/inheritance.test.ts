@@ -143,6 +143,17 @@ test.each([
   expect(resolution.getRules(gitRepo({ namespace, repo })).rules.map((it) => it.isGranted)).toEqual([isGranted]);
 });
 
+test.each([
+  [{ commitStatus: {} }, { commitStatus: { scope: "apps" } }, true],
+  [{ commitStatus: {} }, { commitStatus: { scope: "gitRepo" } }, false],
+  [{ commitStatus: { scope: "gitRepo" } }, { commitStatus: { scope: "apps" } }, false],
+  [{ pullRequestComment: {} }, { pullRequestComment: { announceFailures: true } }, true],
+  [{ pullRequestComment: {} }, { pullRequestComment: { announceFailures: false } }, false],
+])("spelling out a default is no change: %j with the override %j keeps the token: %s", (upper, lower, inherits) => {
+  const gitea = { apiUrl: "https://git.example.com", auth: { tokenSecretRef: secret }, ...upper };
+  expect(resolved({ gitea }, { gitea: lower }, { namespace: "granted" }).hasSecret).toBe(inherits);
+});
+
 test("only a ClusterNotification opens fields, and only those that exist", () => {
   const opening = (field: string) =>
     JSON.stringify({ destinations: [{ name: "d", overridable: [field], github: { commitStatus: {} } }] });

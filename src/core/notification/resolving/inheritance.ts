@@ -1,4 +1,4 @@
-import { findConfiguredHost } from "../../destination/host-spec.ts";
+import { buildHostConfig, findConfiguredHost } from "../../destination/host-spec.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
 import { applyPreset } from "../schema/apply-preset.ts";
 import type { DestinationSpec } from "../schema/destination-spec.ts";
@@ -84,12 +84,21 @@ export function applyOverride(upper: DestinationSpec, override: DestinationOverr
 function findClosedChanges(upper: DestinationSpec, { destinations, enclosing, trust }: DestinationOverride): readonly string[] {
   if (trust === "platform") return [];
   const { overridable = [] } = upper;
-  const inherited = flattenFields({ ...upper, webhook: upper.webhook && applyPreset(upper.webhook) });
+  const inherited = flattenFields(applyDefaults(upper));
   const closed = [...enclosing.flatMap((it) => listDefinedFields(it)), ...destinations.flatMap((it) => [...flattenFields(it)])]
     .filter(([field, value]) => !openFields.has(field) && !isSameValue(value, inherited.get(field)))
     .map(([field]) => field)
     .filter((field) => !overridable.includes(field));
   return [...new Set(closed)];
+}
+
+/** An override that spells out a default, or a value of the preset, describes the same request. */
+function applyDefaults(destination: DestinationSpec): DestinationSpec {
+  if (destination.webhook !== undefined) return { ...destination, webhook: applyPreset(destination.webhook) };
+  const host = findConfiguredHost(destination);
+  if (host === null || host.kind === null) return destination;
+  const defaults = buildHostConfig({ [host.name]: { [host.kind]: {} } });
+  return { ...destination, [host.name]: { ...host.spec, [host.kind]: { ...defaults, ...host.spec[host.kind] } } };
 }
 
 function stripSecrets(destination: DestinationSpec): DestinationSpec {

@@ -41,7 +41,7 @@ describe("defaults", () => {
       timing: { settleMs: 15_000, errorGraceMs: 180_000, notReadyDeadlineMs: 600_000, maxHoldMs: 600_000 },
       modified: "failure",
       suspended: false,
-      config: sampleCommitStatus,
+      config: { ...sampleCommitStatus, scope: "apps" },
       account: null,
     });
   });

@@ -125,6 +125,7 @@ describe("each field has the location where it is configured", () => {
         "order = "latest" < default",
         "github.commitStatus.group = "gitRepo" < default",
         "github.commitStatus.pullRequestHeads = true < default",
+        "github.commitStatus.scope = "apps" < default",
         "timing.settle = "15s" < default",
         "timing.errorGrace = "3m" < default",
         "timing.notReadyDeadline = "10m" < default",

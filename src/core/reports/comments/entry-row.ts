@@ -111,12 +111,28 @@ export function narrowRowToPullRequest(whole: CommentRow, stream: StreamState, n
   const { state, isDrift, owners = [] } = row;
   if (!owners.includes(number) || entry?.state.status === "heldUp") return row;
   const isAnnounced = rule !== null && "announceFailures" in rule.config && rule.config.announceFailures === true;
-  const needsAnnouncement = isAnnounced && (state === "rolledBack" || (state === "failed" && isDrift !== true));
+  const isFailure = state === "rolledBack" || (state === "failed" && isDrift !== true);
+  const needsAnnouncement = isAnnounced && isFailure && !isFailureDelivered(row, stream, entry);
   const showsChanges = state === "deployed" || state === "inProgress" || state === "failed";
   return applyFolderMoves(
     { ...row, ...(changes && showsChanges && { changes }), ...(needsAnnouncement && { needsAnnouncement }) },
     entry,
   );
+}
+
+/**
+ * True if an earlier message has put this failure into the comment. It was announced then, or announcements were off, and
+ * turning them on must not announce it late. Drift is never announced, so a failure that follows it is new.
+ */
+function isFailureDelivered(
+  row: CommentRow,
+  { row: delivered, reportedVersion }: StreamState,
+  entry: Entry | undefined,
+): boolean {
+  if (delivered === null || delivered.isDrift === true) return false;
+  // A preview has no entry.
+  if (entry === undefined) return delivered.state === row.state && delivered.commit === row.commit;
+  return entry.state.status === row.state && entry.version <= reportedVersion;
 }
 
 /** Adds the app names for the Bundles in the row's texts. The stream also has the name of an app that was removed. */

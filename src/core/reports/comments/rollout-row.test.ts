@@ -38,7 +38,9 @@ test("a row is alarming only for its owner, and only if its own target enables t
   const row = sampleRow({ state: "failed", owners: [12] });
   const isAlarming = (number: number, announceFailures?: boolean) => {
     const rule = sampleRule("pullRequestComment", { config: { type: "pullRequestComment", body: "", announceFailures } });
-    return narrowRowToPullRequest(row, { rule, ledger: emptyLedger } as StreamState, number).needsAnnouncement === true;
+    return (
+      narrowRowToPullRequest(row, { rule, ledger: emptyLedger, row: null } as StreamState, number).needsAnnouncement === true
+    );
   };
   expect([isAlarming(12, true), isAlarming(13, true), isAlarming(12, false), isAlarming(12)]).toEqual([
     true,

@@ -21,7 +21,7 @@ import { getDestinationTraits } from "../../destination/traits.ts";
 import { getHistoryResendEvent, addHistoryDetails } from "./history-details.ts";
 import { isAlreadySettled } from "../../delivery/stream/event-meaning.ts";
 import { computeShownText } from "../../delivery/stream/shown-text.ts";
-import { predictReceived, hasUnreportedCause, isOnlyReworded } from "../../delivery/stream/received.ts";
+import { predictReceived, hasUnreportedCause, isOnlyReworded, isShownForWholeGitRepo } from "../../delivery/stream/received.ts";
 import { filterResultsByApp } from "./app-statuses.ts";
 import { createCommitOrder, detectRollback } from "./rollback.ts";
 import { listPossiblePositions } from "../../delivery/stream/receiver-position.ts";
@@ -37,7 +37,7 @@ import { getEarliestSendMs, getEarliestUpdateMs } from "./send-times.ts";
  * - nothing: the receiver is up to date, or is not subscribed. `wakeAtMs`: when to decide again even without a change.
  * - undecided: the rule's `when` could not be evaluated; nothing is sent.
  * - settled: the rollout was already settled when first observed. It becomes the baseline; nothing is sent.
- * - reworded: the receiver shows this state in an earlier version's wording. `text` becomes the baseline; nothing is sent.
+ * - reworded: the receiver shows this state in other words. `text` becomes the baseline; nothing is sent.
  * - awaitGit: the order of the commits is not known.
  * - awaitDetails: the order is known, but pull requests or other details of the message are not.
  * - unconfirmed: the commit is older or rewritten, and is not known to be Fleet's desired commit.
@@ -222,6 +222,7 @@ function decideByText({ stream, received, rule, rollout }: MessageParams, messag
   // After a try with an unknown outcome, the text at the receiver is unknown.
   if (stream.head.verify) return null;
   const text = computeShownText(rule.config.type, message);
-  if (isOnlyReworded(received, text) && !hasUnreportedCause(received, rollout)) return { kind: "reworded", text };
+  const isSameUpdate = isOnlyReworded(received, text) || isShownForWholeGitRepo(received, message);
+  if (isSameUpdate && !hasUnreportedCause(received, rollout)) return { kind: "reworded", text };
   return text === received.shownText ? sendNothing("upToDate") : null;
 }
