@@ -3,7 +3,6 @@ import type { Problem } from "../../core/notification/rule.ts";
 import type { Notification } from "../../core/notification/schema/notification.ts";
 import { getNotificationKey } from "../../core/state/notification-set.ts";
 import { type CheckedNotification, type CheckFinding, getValidNotification } from "./check-source.ts";
-import { findGrantWarnings } from "./grant-warnings.ts";
 import { placeholderGitRepo, listSampleGitRepoNames, placeholderNamespace, withDefaultNamespace } from "./placeholders.ts";
 import { getFamilyName, isClusterWide, findLevelsAbove } from "../../core/notification/resolving/chains.ts";
 import { compileMatcherWithoutLabels, type SelectedGitRepo } from "../../core/notification/resolving/match.ts";
@@ -17,12 +16,10 @@ export function checkTenancy(checked: readonly CheckedNotification[]): { finding
   const named = new Set(valid.flatMap(listNamedNamespaces));
   const findings: CheckFinding[] = [];
   const suggestions: CheckFinding[] = [];
-  const warnings = Map.groupBy(findGrantWarnings(valid), (it) => it.notification);
   const clusterWide = valid.filter(isClusterWide);
   for (const one of checked) {
     const notification = getValidNotification(one);
     if (notification === null) continue;
-    suggestions.push(...(warnings.get(notification.identity) ?? []).map((it) => one.locate(it.problem)));
     const others = isClusterWide(notification) ? [] : [...new Set([...clusterWide, ...findLevelsAbove(notification, valid)])];
     const certain = findTenancyProblems(notification, { others, isWorkspace: (it) => named.has(it) });
     findings.push(...[...certain.values()].map(one.locate));

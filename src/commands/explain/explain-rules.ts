@@ -13,7 +13,6 @@ import {
 import { resolveRules } from "../../core/notification/resolving/resolve.ts";
 import { type NotificationIdentity, type Problem, listRuleNotifications } from "../../core/notification/rule.ts";
 import { traceRule } from "../../core/notification/resolving/trace-rule.ts";
-import { findGrantWarnings } from "../check/grant-warnings.ts";
 import type { KubernetesClient } from "../../kubernetes/client.ts";
 import { listEach } from "../../kubernetes/list-each.ts";
 import { fleetKinds } from "../../kubernetes/watch-fleet.ts";
@@ -86,7 +85,6 @@ function resolveForGitRepo(
       ({ problem }) => problem.code === "ContextNotAllowed" && !problems.some((it) => it.problem.message === problem.message),
     )
     .map(({ problem }) => `If that namespace is in use: ${problem.message}`);
-  const ungranted = grants.length === 0 ? findGrantWarnings(valid) : [];
   const isSelecting = (it: Notification) => compileMatcher(it)(gitRepo);
   const isGrantMissing = grants.length === 0 && !createRepositoryPolicy([])(gitRepo) && rules.some(needsGrant);
   const grantNote = `Statuses, comments and deployments for namespace ${gitRepo.namespace} are only sent if "signalman run" has a --repository-policy for it. Pass the same flag to explain to check this.`;
@@ -109,6 +107,6 @@ function resolveForGitRepo(
     ),
     stageSources: resolution.getStageSources(gitRepo),
     notSelecting: valid.filter((it) => !isSelecting(it)).map((it) => it.identity),
-    remarks: [...(isGrantMissing ? [grantNote] : []), ...warnings, ...ungranted.map((it) => it.problem.message)],
+    remarks: [...(isGrantMissing ? [grantNote] : []), ...warnings],
   };
 }

@@ -88,7 +88,7 @@ test("a tenant's own account is queried before the platform's", () => {
   expect(asked(stateWith({ "team-a": gitea("a.example.com") }, forAll), "team-a")).toEqual(["a.example.com git.example.com"]);
 });
 
-test("an override with a tenant's CA makes the platform's account that tenant's", () => {
+test("a tenant's CA is never used with the platform's token", () => {
   const override = notified(
     "team-a",
     { gitea: { tls: { caSecretRef: { name: "ca", key: "ca.crt" } }, commitStatus: {} } },
@@ -97,7 +97,7 @@ test("an override with a tenant's CA makes the platform's account that tenant's"
   const state = stateWith({ "team-a": null, "team-b": null }, forAll, override);
   const authorities = (tenant?: string) =>
     selectGitAccounts(state, { repository, ...(tenant && { tenant }) }).map((it) => it.ca?.name);
-  expect([authorities(), authorities("team-a"), state.gitCaches.isIsolated("team-a")]).toEqual([[undefined], ["ca"], true]);
+  expect([authorities(), authorities("team-a"), state.gitCaches.isIsolated("team-a")]).toEqual([[undefined], [undefined], true]);
 });
 
 test.each([
