@@ -1,4 +1,4 @@
-# The chart's default settings, for existing installations. For a new installation, use overlays/recommended.
+# The chart's default settings. Apply deploy/crds first, because the ClusterNotification needs its CRD.
 # See docs/reference/install.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
@@ -9,4 +9,6 @@ resources:
   - crds/rollouthistories.yaml
   - signalman.yaml
   - secrets-all-namespaces.yaml
+  - secrets-one-namespace.yaml
   - tenant-roles.yaml
+  - cluster-notification.yaml

@@ -2,11 +2,11 @@
 #
 # Installs Signalman in the Fleet management cluster without Helm.
 #
-# This file is the base of overlays/recommended, which adds the recommended settings. See docs/reference/install.md.
+# This file is a part of kustomization.yaml. See docs/reference/install.md.
 #
 # The GitHub App credentials are read from the `signalman-github-app` Secret (APP_ID, PRIVATE_KEY, WEBHOOK_SECRET).
 # You can create the Secret before or after you apply this file.
-# Without WEBHOOK_SECRET, no inbound traffic is required.
+# No inbound traffic is required.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -54,6 +54,11 @@ rules:
   - apiGroups: [events.k8s.io]
     resources: [events]
     verbs: [create]
+  # Fleet's configuration has the interval at which its agents check in. Its namespace varies.
+  - apiGroups: [""]
+    resources: [configmaps]
+    resourceNames: [fleet-controller]
+    verbs: [get]
   # The UID of kube-system identifies a new installation in the hidden markers of pull request comments.
   - apiGroups: [""]
     resources: [namespaces]
@@ -109,6 +114,8 @@ kind: Deployment
 metadata:
   name: signalman
   namespace: signalman
+  annotations:
+    signalman.dev/safe-defaults: "true"
   labels:
     app.kubernetes.io/name: signalman
 spec:
@@ -146,6 +153,8 @@ spec:
           imagePullPolicy: IfNotPresent
           args:
             - run
+            - --no-app
+            - --require-secret-label
           env:
             - name: SIGNALMAN_NAMESPACE
               valueFrom:

@@ -60,7 +60,7 @@ function buildChart(helm: string, { registry, path, chart }: Addresses): void {
   const copy = "release/chart";
   cpSync("deploy/chart", copy, { recursive: true });
   const values = parseDocument(readFileSync(`${copy}/values.yaml`, "utf8"));
-  // The host has a value of its own, so that Rancher's systemDefaultRegistry can replace it.
+  // The host has a value of its own, so that a mirror can replace it.
   values.setIn(["image", "registry"], registry);
   values.setIn(["image", "repository"], path);
   writeFileSync(`${copy}/values.yaml`, values.toString());

@@ -1,13 +1,10 @@
 # The install form in the Rancher UI. A question without a default uses the default from values.yaml.
 questions:
-  - variable: recommended
+  - variable: image.registry
     group: Install
-    label: Use the recommended settings (commit statuses and pull request comments)
-    description: byAppIfNew applies the recommended settings (byApp) to a new installation and does not change an existing one. With byApp, a commit's status covers the apps that it changed. With true, it covers the entire GitRepo. In both cases, Notifications can use only Secrets with the label signalman.dev/secret=true.
-    type: enum
-    options: [byAppIfNew, byApp, "true", "false"]
-    # Rancher applies this only to a value that is not set, so values.yaml must not set it.
-    default: byAppIfNew
+    label: Image registry
+    description: A released chart defaults to the registry of the released image. In an air-gapped cluster, copy the image to your mirror and enter the mirror here.
+    type: string
   - variable: image.repository
     group: Install
     label: Image repository
@@ -33,12 +30,19 @@ questions:
     label: GitLab URL (instead of GitHub)
     description: For example, https://gitlab.example.com. Store the access token in the signalman-gitlab Secret under the key `token`.
     type: string
+  - variable: clusterNotification.enabled
+    group: Git host
+    label: Post commit statuses and pull request comments for all GitRepos
+    description: If you select nothing, they are posted whenever a Git host is configured.
+    # A checkbox would show an unset value as false.
+    type: enum
+    options: ["true", "false"]
   - variable: clusterNotification.unchanged
     group: Git host
     label: GitRepos that a commit does not change
-    description: With report, these GitRepos post a "No changes" status. With skip, they post no status. The recommended settings use skip.
+    description: With report, these GitRepos post a "No changes" status. With skip, they post no status.
     type: enum
-    options: [auto, skip, report]
+    options: [skip, report]
   - variable: repositoryPolicy
     group: Git host
     label: Repositories that each workspace can report to
@@ -52,7 +56,7 @@ questions:
   - variable: secrets.namespaces
     group: Security
     label: Workspaces in which Notifications can use Secrets
-    description: Defaults to fleet-default with the recommended settings, and to all namespaces otherwise.
+    description: Each Secret also needs the label signalman.dev/secret=true.
     type: array[string]
   - variable: workloads.rancherUrl
     group: Workloads

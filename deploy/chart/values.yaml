@@ -2,20 +2,12 @@
 ## chart can detect whether you set them.
 ## `npm run generate` copies each description to README.md and values.schema.json.
 
-## Enables the recommended settings. Use `byApp` for a new installation: each commit that changes a GitRepo gets a
-## commit status for the apps that it changed, a pull request comment, and a history entry. Signalman then uses only
-## labeled Secrets in fleet-default, and no role is bound to `system:authenticated`. This setting determines every value
-## that is set to `auto`. `true` is like `byApp`, except that each commit status covers the entire GitRepo.
-## `byAppIfNew`, the default in the Rancher UI, means `byApp` if the release was first installed with it, and `false`
-## otherwise.
-# recommended: false
-
 ## Lets a parent chart disable Signalman. The dependency must have `condition: signalman.enabled`.
 # enabled: true
 
 ## Container image for all Pods.
 image:
-  ## Image registry. Used only if image.repository does not include a registry.
+  ## Image registry, such as your mirror. Used only if image.repository does not include a registry.
   registry: ""
   ## Image repository, without a tag. A released chart defaults to the released image. If you built the image yourself,
   ## set this to the repository that you pushed it to.
@@ -85,16 +77,17 @@ repositoryPolicy: []
 
 ## Controls which Secrets Notifications can use.
 secrets:
-  ## Namespaces in which Signalman can read the Secrets that Notifications reference. Use `["*"]` for all namespaces.
-  namespaces: auto
-  ## If `true`, Notifications can use only Secrets with the label `signalman.dev/secret=true`.
-  requireLabel: auto
+  ## Namespaces in which Signalman can read the Secrets that Notifications reference. Each Secret also needs the label
+  ## `signalman.dev/secret=true`. Use `["*"]` for all namespaces.
+  namespaces: [fleet-default]
 
 ## Controls which addresses webhooks can be sent to.
 egress:
-  ## If `true`, webhooks to private IP addresses are also rejected.
+  ## If `true`, private IP addresses are rejected for every Notification. Otherwise, they are rejected only for a
+  ## tenant's own URLs.
   strict: false
-  ## IP addresses, CIDR ranges and hostnames to allow that would otherwise be rejected.
+  ## IP addresses, CIDR ranges and hostnames to allow that would otherwise be rejected. Tenants can use them too, and
+  ## they can receive credentials over `http://` even if they are public.
   allow: []
 
 ## Proxy settings for outbound requests.
@@ -132,7 +125,7 @@ certificateAuthorities:
 shards: []
 
 ## Number of replicas per shard. One replica is active, and the others are on standby.
-# replicaCount: 2
+replicaCount: 2
 
 ## Resource requests and limits for each replica.
 resources:
@@ -145,9 +138,9 @@ resources:
     memory: 512Mi
 
 ## PodDisruptionBudget settings for each shard.
-# podDisruptionBudget:
-#   ## Creates a PodDisruptionBudget for each shard.
-#   enabled: true
+podDisruptionBudget:
+  ## Creates a PodDisruptionBudget for each shard.
+  enabled: true
 #   ## Number or percentage of replicas that a node drain can evict at a time.
 #   maxUnavailable: 1
 #   ## Number or percentage of replicas that must remain available. An alternative to maxUnavailable.
@@ -222,7 +215,7 @@ crds:
 
 ## Groups that are allowed to read Signalman's Leases. `status`, `history` and the board read the Leases to check
 ## whether Signalman is running.
-leaseReaderGroups: auto
+leaseReaderGroups: []
 
 ## The board, a web UI that shows what is deployed where.
 board:
@@ -304,24 +297,18 @@ rancherBackup:
 
 ## The default ClusterNotification.
 clusterNotification:
-  ## Creates a ClusterNotification that posts commit statuses and pull request comments for every namespace that
-  ## repositoryPolicy allows. The first install requires `--wait`. The object is kept if you uninstall the chart or set
-  ## this to `false`. To remove it, run `kubectl delete clusternotification NAME`.
-  enabled: auto
+#   ## Creates a ClusterNotification that posts commit statuses and pull request comments for every namespace that
+#   ## repositoryPolicy allows. If unset, it is created unless it has no Git host to report to. `false` deletes it, but
+#   ## an uninstall keeps it. The first install requires `--wait`.
+#   enabled: true
   ## Name of the ClusterNotification.
   name: deployments
   ## Default `unchanged` setting for each destination. With `skip`, a commit is not reported for GitRepos that it does
-  ## not change.
-  unchanged: auto
-  ## Default `announceFailures` setting for each pullRequestComment. If `true`, a failure is posted as a new comment
-  ## that mentions the author.
-  announceFailures: auto
+  ## not change. With `report`, it is.
+  unchanged: skip
   ## Adds a `history` destination, which records what is deployed where and the recent rollouts, unless `spec` already
   ## has one. Also selects all HelmOps, unless `spec` contains `gitRepos`, `helmOps` or a webhook.
-  history: auto
-  ## Default `scope` setting for each commitStatus and checkRun. With `apps`, a commit's status covers only the apps
-  ## that it changed.
-  scope: auto
+  history: true
   ## Spec of the ClusterNotification. A custom list of destinations replaces the default commit status and comment, so
   ## add chat and webhook destinations to `notifications` instead. If gitea.apiUrl or gitlab.apiUrl is set, each Git
   ## host destination without `apiUrl` and `auth` uses that server and its token.
@@ -329,10 +316,10 @@ clusterNotification:
     destinations:
       - name: status
         github:
-          commitStatus: {}
+          commitStatus: { scope: apps }
       - name: pr
         github:
-          pullRequestComment: {}
+          pullRequestComment: { announceFailures: true }
 
 ## Additional Notifications and ClusterNotifications, as manifests:
 ## `{ metadata: { name: NAME, namespace: NAMESPACE }, spec: SPEC }`. You can omit `apiVersion` and `kind: Notification`.
@@ -345,7 +332,8 @@ global:
   imageRegistry: ""
   ## Image pull Secrets to use in addition to imagePullSecrets.
   imagePullSecrets: []
-  ## Values set by Rancher.
-  cattle:
-    ## Overrides image.registry and global.imageRegistry. Rancher sets this value.
-    systemDefaultRegistry: ""
+#   ## Values for Rancher. If they were declared here, Rancher's form would replace the image's registry with its own.
+#   cattle:
+#     ## Overrides image.registry and global.imageRegistry. A registry of Rancher or SUSE is ignored, because it does
+#     ## not have the image.
+#     systemDefaultRegistry: ""

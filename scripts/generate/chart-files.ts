@@ -45,13 +45,11 @@ function withTable(text: string, values: readonly ChartValue[]): string {
 }
 
 function withDescriptions(text: string, values: readonly ChartValue[]): string {
-  const { aliases, unsupported } = parse(read("deploy/chart/files/other-values.yaml")) as {
-    aliases: Record<string, string>;
+  const { unsupported } = parse(read("deploy/chart/files/other-values.yaml")) as {
     unsupported: Record<string, { remedy: string }>;
   };
   const descriptions = new Map([
     ...values.map((it) => [it.path, it.description] as const),
-    ...Object.entries(aliases).map(([path, name]) => [path, `Alias for ${name}.`] as const),
     ...Object.entries(unsupported).map(([path, { remedy }]) => [path, `Not supported. ${remedy}`] as const),
   ]);
   const json = JSON.stringify(describeSchema(JSON.parse(text) as ValuesSchema, descriptions), null, 2);

@@ -57,7 +57,7 @@ describe("deploy/ on a real API server", () => {
   });
 
   test("the ServiceAccount may do what the program does, and cannot list Secrets or read other things", async () => {
-    for (const file of ["signalman.yaml", "secrets-all-namespaces.yaml"]) {
+    for (const file of ["signalman.yaml", "secrets-all-namespaces.yaml", "secrets-one-namespace.yaml"]) {
       for (const manifest of await readManifests(join(deploy, file))) {
         if (manifest.kind.startsWith("Cluster") || manifest.kind.startsWith("Role"))
           await apply(client, manifest, { dryRun: false });
@@ -80,7 +80,10 @@ describe("deploy/ on a real API server", () => {
     }
     expect(await code(toResourcePath(resources.namespaces, { name: "kube-system" }))).toBe(200);
     expect(await code(toResourcePath(resources.namespaces, { name: "default" }))).toBe(403);
-    expect(await code(toResourcePath(resources.secrets, { namespace: "fleet-default", name: "none" }))).toBe(404);
+    await expect.poll(() => code(toResourcePath(resources.secrets, { namespace: "fleet-default", name: "none" }))).toBe(404);
+    expect(await code(toResourcePath(resources.secrets, { namespace: "kube-system", name: "none" }))).toBe(403);
+    expect(await code(toResourcePath(resources.configMaps, { namespace: "default", name: "fleet-controller" }))).toBe(404);
+    expect(await code(toResourcePath(resources.configMaps, { namespace: "default", name: "other" }))).toBe(403);
     expect(await code(toResourcePath(resources.secrets, { namespace: "fleet-default" }))).toBe(403);
     expect(await code(toResourcePath(resources.leases, { namespace: "signalman", name: "none" }))).toBe(404);
     expect(await code(toResourcePath(resources.leases, { namespace: "default", name: "none" }))).toBe(403);
@@ -89,10 +92,18 @@ describe("deploy/ on a real API server", () => {
     expect((await client.request("PATCH", path, { token, body, contentType: "application/merge-patch+json" })).code).toBe(403);
   });
 
-  test("a tenant may get the Lease that shows whether Signalman runs, and has no other access to Leases", async () => {
+  test("a bound tenant may get the Lease that shows whether Signalman runs, and has no other access to Leases", async () => {
     for (const manifest of await readManifests(join(deploy, "tenant-roles.yaml")))
       await apply(client, manifest, { dryRun: false });
-    const may = async (verb: string, name: string, groups = ["system:authenticated"]) => {
+    const binding = {
+      apiVersion: "rbac.authorization.k8s.io/v1",
+      kind: "RoleBinding",
+      metadata: { name: "team", namespace: "signalman" },
+      roleRef: { kind: "Role", name: "signalman-lease-reader" },
+      subjects: [{ kind: "Group", name: "team" }],
+    };
+    await apply(client, binding, { dryRun: false });
+    const may = async (verb: string, name: string, groups = ["team"]) => {
       const resourceAttributes = { namespace: "signalman", group: resources.leases.group, resource: "leases", verb, name };
       const body = { spec: { user: "tenant", groups, resourceAttributes } };
       const answer = await client.request("POST", "/apis/authorization.k8s.io/v1/subjectaccessreviews", { body });
@@ -103,7 +114,7 @@ describe("deploy/ on a real API server", () => {
       may("update", "signalman"),
       may("get", "other"),
       may("list", ""),
-      may("get", "signalman", ["system:unauthenticated"]),
+      may("get", "signalman", ["system:authenticated"]),
     ];
     expect(await Promise.all(refused)).toEqual([false, false, false, false]);
   });

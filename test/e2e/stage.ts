@@ -60,6 +60,9 @@ export class Stage {
     await installCrds(client, [join(root, "test/e2e/servers/control-plane/fleet-crds.yaml"), ...crds]);
     for (const file of ["signalman.yaml", "secrets-all-namespaces.yaml"]) {
       for (const manifest of await readManifests(join(root, "deploy", file))) {
+        // The tests create namespaces as they go, so the empty role gets what `secrets.namespaces: ["*"]` grants.
+        if (manifest.kind === "ClusterRole" && manifest.metadata.name === "signalman-secrets")
+          Object.assign(manifest, { rules: [{ apiGroups: [""], resources: ["secrets"], verbs: ["get"] }] });
         const answer = await apply(client, manifest, { dryRun: false });
         if (answer.code >= 300) throw new Error(`${file}: ${JSON.stringify(answer.body)}`);
       }

@@ -3,7 +3,7 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 # The releases that releases.ts names.
-releases=(de42d83 6f65138b fc2e82b8 01ee9dc5)
+releases=(de42d83 6f65138b fc2e82b8 53494d81)
 
 build() {
   test/node/cluster/build.sh "$1" "$2" >&2

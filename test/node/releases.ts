@@ -8,7 +8,7 @@ export const beforeRecommended = "6f65138b";
 export const beforeByApp = "fc2e82b8";
 /** The last release whose recipes use no presets. It needs no image, because only its recipes are read. */
 export const beforePresets = "9134bb0e";
-export const latest = "01ee9dc5";
+export const latest = "53494d81";
 
 const checks = [first, beforeRecommended, beforeByApp, beforePresets, latest].map((it) => `git cat-file -e ${it}^{commit}`);
 export const isKnown = (await shell(`${checks.join(" && ")} && echo known || true`)) !== "";

@@ -2,11 +2,11 @@
 Checks that values.schema.json cannot express, such as values that contradict each other. Each error is one line with the remedy.
 */}}
 {{- define "signalman.checks" -}}
-{{- $values := include "signalman.values" . | fromJson -}}
+{{- include "signalman.checkUnsupported" . -}}
+{{- $values := .Values -}}
 {{- $url := urlParse $values.publicUrl -}}
 {{- $other := include "signalman.otherHost" . | fromJson -}}
 {{- include "signalman.checkImage" . -}}
-{{- include "signalman.checkUnsupported" . -}}
 {{- include "signalman.checkPods" . -}}
 {{- if and ($values.gitea).apiUrl ($values.gitlab).apiUrl -}}
   {{- fail "gitea.apiUrl and gitlab.apiUrl are both set. Set only one, and create a Notification for the other host." -}}
@@ -26,18 +26,6 @@ Checks that values.schema.json cannot express, such as values that contradict ea
 {{- end -}}
 {{- if and (has "*" $values.secrets.namespaces) (gt (len $values.secrets.namespaces) 1) -}}
   {{- fail "secrets.namespaces contains both \"*\" and namespace names. Use only \"*\" to allow all namespaces, or list only names." -}}
-{{- end -}}
-{{- /* An install that had byApp or true has no marker, and would silently get the right to read every Secret. */ -}}
-{{- if and (eq (toString .Values.recommended) "byAppIfNew") (not $values.recommended) (eq (toString .Values.secrets.requireLabel) "auto") -}}
-  {{- if contains `"--require-secret-label"` (lookup "apps/v1" "Deployment" .Release.Namespace "signalman" | dig "spec" dict | toJson) -}}
-    {{- fail "recommended is byAppIfNew, which means false for this existing installation, but the installation is currently restricted to labeled Secrets. Set recommended to its previous value, such as byApp." -}}
-  {{- end -}}
-{{- end -}}
-{{- /* A Fleet without Rancher may lack fleet-default. */ -}}
-{{- if and $values.recommended (has "fleet-default" $values.secrets.namespaces) (include "signalman.seesCluster" .) -}}
-  {{- if not (lookup "v1" "Namespace" "" "fleet-default") -}}
-    {{- fail (printf "recommended lets Signalman read Secrets in fleet-default, but this cluster has no such namespace. Specify the namespaces of your GitRepos, for example: --set '%ssecrets.namespaces={fleet-local}'" (include "signalman.valuePrefix" .)) -}}
-  {{- end -}}
 {{- end -}}
 {{- with $values.workloads -}}
   {{- if and .rancherTokenSecretName .kubeconfigSecretName -}}
@@ -59,12 +47,23 @@ Checks that values.schema.json cannot express, such as values that contradict ea
 {{- if eq (toString $values.enabled) "false" -}}
   {{- fail (printf "enabled is false, but only a parent chart can disable Signalman. Add `condition: %senabled` to the dependency in the parent chart, or remove this value." (include "signalman.valuePrefix" . | default "signalman.")) -}}
 {{- end -}}
-{{- if and $values.clusterNotification.enabled (not (include "signalman.hasGitHost" .)) -}}
+{{- if and (include "signalman.hasClusterNotification" .) (not (include "signalman.hasGitHost" .)) -}}
   {{- range $values.clusterNotification.spec.destinations -}}
     {{- if and .github (not .github.auth) -}}
       {{- fail (printf "clusterNotification has the destination %s on GitHub, but github.enabled is false. Set gitea.apiUrl or gitlab.apiUrl, replace the destination with a webhook in clusterNotification.spec.destinations, or set github.auth on the destination." (include "signalman.word" .name)) -}}
     {{- end -}}
   {{- end -}}
+{{- end -}}
+{{- include "signalman.checkUpgrade" . -}}
+{{- if include "signalman.lacksDefaultWorkspace" . -}}
+  {{- fail (printf "secrets.namespaces contains fleet-default, but this cluster has no such namespace. Specify the namespaces of your GitRepos, for example: --set '%ssecrets.namespaces={fleet-local}'" (include "signalman.valuePrefix" .)) -}}
+{{- end -}}
+{{- end }}
+
+{{/* "true" if secrets.namespaces has fleet-default and the cluster does not, as in a Fleet without Rancher, or else "". */}}
+{{- define "signalman.lacksDefaultWorkspace" -}}
+{{- if has "fleet-default" .Values.secrets.namespaces -}}
+{{- include "signalman.lacksNamespace" (dict "root" . "namespace" "fleet-default") -}}
 {{- end -}}
 {{- end }}
 
@@ -87,19 +86,6 @@ Checks that values.schema.json cannot express, such as values that contradict ea
   {{- $tag := regexFind "^:[^@]*" $suffix | trimPrefix ":" | default .Chart.AppVersion -}}
   {{- $digest := regexFind "@.*" $suffix -}}
   {{- fail (printf "image.repository is %s, but it must not include a tag or digest. %s=%q." $image.repository $remedy (print $tag $digest)) -}}
-{{- end -}}
-{{- end }}
-
-{{/* Rejects the values of other charts that files/other-values.yaml lists, unless they ask for what this chart does anyway. */}}
-{{- define "signalman.checkUnsupported" -}}
-{{- range $path, $entry := (.Files.Get "files/other-values.yaml" | fromYaml).unsupported -}}
-  {{- $value := $.Values -}}
-  {{- range splitList "." $path }}{{ $value = index ($value | default dict) . }}{{ end -}}
-  {{- /* A group that is turned off may have any other fields. */ -}}
-  {{- if and (kindIs "map" $value) (hasKey $value "enabled") }}{{ $value = $value.enabled }}{{ end -}}
-  {{- if not (has (toJson $value) (list "null" `""` "{}" "[]" (toJson $entry.accepts))) -}}
-    {{- fail (printf "%s is not supported. %s" $path $entry.remedy) -}}
-  {{- end -}}
 {{- end -}}
 {{- end }}
 

@@ -9,12 +9,14 @@ kind: Deployment
 metadata:
   name: signalman{{ with .shard }}-shard-{{ . }}{{ end }}
   namespace: {{ .root.Release.Namespace }}
-  {{- /* With this annotation, `doctor` prints no upgrade that would replace the parent chart. */}}
-  {{- $annotations := ternary (dict "signalman.dev/subchart" "true") (dict) (ne (include "signalman.valuePrefix" .root) "") }}
+  {{- /* With this annotation, an upgrade and `doctor` can tell that the installation relies on no earlier default. */}}
+  {{- $annotations := dict "signalman.dev/safe-defaults" "true" }}
+  {{- /* With this one, `doctor` prints no upgrade that would replace the parent chart. */}}
+  {{- if include "signalman.valuePrefix" .root }}{{ $_ := set $annotations "signalman.dev/subchart" "true" }}{{ end }}
   {{- include "signalman.metadata" (dict "root" .root "annotations" $annotations) | nindent 2 }}
 spec:
   # The replica that holds the Lease is active. The others are hot standbys.
-  replicas: {{ (include "signalman.aliased" .root | fromJson).replicaCount }}
+  replicas: {{ $values.replicaCount }}
   selector:
     matchLabels:
       {{- include "signalman.selector" .shard | nindent 6 }}
@@ -46,9 +48,8 @@ spec:
             {{- if or .shard (not $values.publicUrl) }}
             - --no-app
             {{- end }}
-            {{- if (include "signalman.values" .root | fromJson).secrets.requireLabel }}
+            {{- /* image.tag may still name a release that requires the label only with this flag. */}}
             - --require-secret-label
-            {{- end }}
             {{- if ($values.appAlerts).enabled }}
             - --app-metrics
             {{- end }}

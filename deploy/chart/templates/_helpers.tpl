@@ -17,7 +17,10 @@ matchExpressions:
 {{/* The image. As in Docker, the first part of its name is a registry if it has a dot or a port, or is localhost. */}}
 {{- define "signalman.image" -}}
 {{- if not (regexMatch "^([^/]*[.:][^/]*|localhost)/" .Values.image.repository) -}}
-{{- with or ((.Values.global).cattle).systemDefaultRegistry (.Values.global).imageRegistry .Values.image.registry -}}
+{{- $mirror := ((.Values.global).cattle).systemDefaultRegistry | default "" | toString -}}
+{{- /* Rancher Prime's default is the vendor's own registry, to which nobody can copy the image. */ -}}
+{{- if regexMatch `(?i)^([\w-]+\.)*(rancher|suse)\.(com|io|cn)(:\d+)?(/|$)` $mirror }}{{ $mirror = "" }}{{ end -}}
+{{- with or $mirror (.Values.global).imageRegistry .Values.image.registry -}}
 {{ toString . | trimSuffix "/" }}/
 {{- end -}}
 {{- end -}}
@@ -32,19 +35,12 @@ matchExpressions:
 {{- range splitList "/" .Template.BasePath | rest | initial | chunk 2 }}{{ last . }}.{{ end -}}
 {{- end }}
 
-{{/* The flags of an upgrade that changes one value. The argument is a list: the root, and NAME=VALUE. */}}
-{{- define "signalman.upgradeFlags" -}}
-{{- $assignment := print (include "signalman.valuePrefix" (first .)) (last .) -}}
-{{- include "signalman.command" (list (list "--reset-then-reuse-values") (list "--set" $assignment)) -}}
-{{- end }}
-
 {{/* The values of the host that stands in place of GitHub, with its `name`, as JSON. Empty if there is none. */}}
 {{- define "signalman.otherHost" -}}
 {{- $host := dict -}}
 {{- range $name := list "gitea" "gitlab" -}}
-{{- /* An upgrade with --reuse-values has no defaults for values that the earlier chart lacked. */ -}}
 {{- $values := get $.Values $name | default dict -}}
-{{- if $values.apiUrl }}{{ $host = merge (dict "name" $name) $values (dict "secretName" (printf "signalman-%s" $name)) }}{{ end -}}
+{{- if $values.apiUrl }}{{ $host = merge (dict "name" $name) $values }}{{ end -}}
 {{- end -}}
 {{- toJson $host -}}
 {{- end }}

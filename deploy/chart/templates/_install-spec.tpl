@@ -1,36 +1,34 @@
+{{/* clusterNotification.enabled as "true", "false", or "" if it is unset. Rancher's form gives strings. */}}
+{{- define "signalman.clusterNotificationChoice" -}}
+{{- $enabled := toString .Values.clusterNotification.enabled -}}
+{{- if has $enabled (list "true" "false") }}{{ $enabled }}{{ end -}}
+{{- end }}
+
+{{/* "true" if the chart creates its ClusterNotification, or else "". By default it does, if it has somewhere to report to. */}}
+{{- define "signalman.hasClusterNotification" -}}
+{{- $canReport := include "signalman.hasGitHost" . -}}
+{{- range (.Values.clusterNotification.spec).destinations -}}
+  {{- if or .webhook .gitea .gitlab (.github).auth }}{{ $canReport = "true" }}{{ end -}}
+{{- end -}}
+{{- if eq (include "signalman.clusterNotificationChoice" . | default $canReport) "true" }}true{{ end -}}
+{{- end }}
+
 {{/* The spec of the install's ClusterNotification, as JSON: clusterNotification.spec with what the values beside it add. */}}
 {{- define "signalman.installSpec" -}}
-{{- $values := include "signalman.values" . | fromJson -}}
-{{- $spec := $values.clusterNotification.spec }}
+{{- $values := .Values -}}
+{{- $spec := deepCopy ($values.clusterNotification.spec | default dict) }}
+{{- $hasHistory := eq (toString $values.clusterNotification.history) "true" }}
 {{- with $unchanged := $values.clusterNotification.unchanged }}
 {{- range $spec.destinations }}{{ if not (hasKey . "history") }}{{ $_ := merge . (dict "unchanged" $unchanged) }}{{ end }}{{ end }}
 {{- end }}
-{{- $lacksHistory := $values.clusterNotification.history }}
+{{- $lacksHistory := $hasHistory }}
 {{- range $spec.destinations }}{{ if hasKey . "history" }}{{ $lacksHistory = false }}{{ end }}{{ end }}
 {{- if $lacksHistory }}
 {{- $_ := set $spec "destinations" (append ($spec.destinations | default list) (dict "name" "history" "history" dict)) }}
 {{- end }}
 {{- /* A webhook would begin to report HelmOps too, so beside one they are selected only by hand. */}}
-{{- $selectsHelmOps := and $values.clusterNotification.history (not (hasKey $spec "helmOps")) (not (hasKey $spec "gitRepos")) }}
+{{- $selectsHelmOps := and $hasHistory (not (hasKey $spec "helmOps")) (not (hasKey $spec "gitRepos")) }}
 {{- if and $selectsHelmOps (not (contains "\"webhook\":" (toJson $spec))) }}{{ $_ := set $spec "helmOps" dict }}{{ end }}
-{{- if $values.clusterNotification.announceFailures }}
-{{- range $destination := $spec.destinations }}
-{{- range $name := list "github" "gitea" "gitlab" }}
-{{- $comment := get (get $destination $name | default dict) "pullRequestComment" }}
-{{- if and (kindIs "map" $comment) (not (hasKey $comment "announceFailures")) }}{{ $_ := set $comment "announceFailures" true }}{{ end }}
-{{- end }}
-{{- end }}
-{{- end }}
-{{- with $scope := $values.clusterNotification.scope }}
-{{- range $destination := $spec.destinations }}
-{{- range $name := list "github" "gitea" "gitlab" }}
-{{- range $type := list "commitStatus" "checkRun" }}
-{{- $mark := get (get $destination $name | default dict) $type }}
-{{- if and (kindIs "map" $mark) (not (hasKey $mark "scope")) }}{{ $_ := set $mark "scope" $scope }}{{ end }}
-{{- end }}
-{{- end }}
-{{- end }}
-{{- end }}
 {{- with $host := include "signalman.otherHost" . | fromJson }}
 {{- $token := dict "namespace" $.Release.Namespace "name" $host.secretName "key" "token" }}
 {{- $account := dict "apiUrl" $host.apiUrl "auth" (dict "tokenSecretRef" $token) }}

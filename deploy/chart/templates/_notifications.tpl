@@ -8,10 +8,11 @@ The Notifications and ClusterNotifications that the values ask for, by signalman
 `spec`, and its `place` in the values.
 */}}
 {{- define "signalman.wantedNotifications" -}}
-{{- $values := include "signalman.values" . | fromJson -}}
+{{- $values := .Values -}}
 {{- $wanted := dict -}}
-{{- if $values.clusterNotification.enabled -}}
-  {{- $metadata := dict "name" $values.clusterNotification.name "annotations" (dict "helm.sh/resource-policy" "keep") -}}
+{{- if include "signalman.hasClusterNotification" . -}}
+  {{- /* An uninstall ignores the policy's letter case and keeps the object. An upgrade or a rollback does not, and can delete it. */ -}}
+  {{- $metadata := dict "name" $values.clusterNotification.name "annotations" (dict "helm.sh/resource-policy" "Keep") -}}
   {{- $metadata = include "signalman.withCommonMetadata" (dict "root" . "metadata" $metadata) | fromJson -}}
   {{- $spec := include "signalman.installSpec" . | fromJson -}}
   {{- $object := dict "place" "clusterNotification" "kind" "ClusterNotification" "metadata" $metadata "spec" $spec -}}
@@ -25,7 +26,9 @@ The Notifications and ClusterNotifications that the values ask for, by signalman
   {{- $object := dict "place" $place "kind" ($entry.kind | default "Notification") "metadata" $metadata "spec" $entry.spec -}}
   {{- $name := include "signalman.nameOf" $object -}}
   {{- with get $wanted $name -}}
-    {{- fail (printf "%s and %s both define the %s. Change metadata.name in %s." .place $place $name $place) -}}
+    {{- $remedy := printf "Change metadata.name in %s." $place -}}
+    {{- if eq .place "clusterNotification" }}{{ $remedy = print $remedy " To use only that entry, set clusterNotification.enabled=false instead." }}{{ end -}}
+    {{- fail (printf "%s and %s both define the %s. %s" .place $place $name $remedy) -}}
   {{- end -}}
   {{- $_ := set $wanted $name $object -}}
 {{- end -}}
@@ -38,6 +41,9 @@ The Notifications and ClusterNotifications that the values ask for, by signalman
 {{- $namespace := (.entry.metadata).namespace -}}
 {{- with omit .entry "apiVersion" "kind" "metadata" "spec" "status" -}}
   {{- fail (printf "%s has %s, but the allowed fields are apiVersion, kind, metadata and spec. %s" $.place (keys . | sortAlpha | include "signalman.words") $shape) -}}
+{{- end -}}
+{{- with pick (.entry.metadata | default dict) "overrides" "gitRepos" "helmOps" "destinations" "targets" "targetsFrom" "suspend" "timing" "modified" "maxOffline" -}}
+  {{- fail (printf "%s.metadata has %s, which would be ignored there. Move it to spec." $.place (keys . | sortAlpha | join ", ")) -}}
 {{- end -}}
 {{- if not (.entry.metadata).name -}}
   {{- fail (printf "%s has no metadata.name. %s" .place $shape) -}}
@@ -72,25 +78,23 @@ The Notifications and ClusterNotifications that the values ask for, by signalman
   {{- /* `lookup` cannot query a kind whose CRD this release is only now installing. */ -}}
   {{- if $.Capabilities.APIVersions.Has (print "signalman.dev/v1alpha1/" $kind) -}}
     {{- range (lookup "signalman.dev/v1alpha1" $kind "" "").items -}}
-      {{- $owner := pick (.metadata.annotations | default dict) "meta.helm.sh/release-name" "meta.helm.sh/release-namespace" -}}
-      {{- $isOwn := eq (toJson $owner) (include "signalman.owner" $) -}}
-      {{- $live = append $live (dict "kind" $kind "metadata" .metadata "spec" (.spec | default dict) "isOwn" $isOwn) -}}
+      {{- $isOwn := include "signalman.isOwn" (list $ .) -}}
+      {{- $live = append $live (dict "kind" $kind "metadata" .metadata "spec" (.spec | default dict) "status" (.status | default dict) "isOwn" $isOwn) -}}
     {{- end -}}
   {{- end -}}
 {{- end -}}
 {{- toJson $live -}}
 {{- end }}
 
-{{/* The objects of both kinds that the cluster has once this revision is deployed, as a JSON list. */}}
-{{- define "signalman.notificationsAfterwards" -}}
-{{- $wanted := include "signalman.wantedNotifications" . | fromJson -}}
-{{- $all := list -}}
-{{- range $wanted }}{{ $all = append $all . }}{{ end -}}
-{{- range include "signalman.liveNotifications" . | fromJsonArray -}}
-  {{- $stays := or (not .isOwn) (include "signalman.isKept" .) -}}
-  {{- if and $stays (not (hasKey $wanted (include "signalman.nameOf" .))) }}{{ $all = append $all . }}{{ end -}}
-{{- end -}}
-{{- toJson $all -}}
+{{/*
+"true" if this revision deletes the `live` object, or else "". `wanted` is signalman.wantedNotifications. `enabled: false` takes
+precedence over the policy `keep`, which the chart's ClusterNotification may have from an earlier revision.
+*/}}
+{{- define "signalman.isRemoved" -}}
+{{- $isDefault := and (eq .live.kind "ClusterNotification") (eq .live.metadata.name .root.Values.clusterNotification.name) -}}
+{{- $isTurnedOff := and $isDefault (eq (include "signalman.clusterNotificationChoice" .root) "false") -}}
+{{- $isUnwanted := and .live.isOwn (not (hasKey .wanted (include "signalman.nameOf" .live))) -}}
+{{- if and $isUnwanted (or $isTurnedOff (ne (include "signalman.resourcePolicy" .live) "keep")) }}true{{ end -}}
 {{- end }}
 
 {{/* The annotations by which Helm knows the objects of this release, as JSON. */}}
@@ -98,9 +102,14 @@ The Notifications and ClusterNotifications that the values ask for, by signalman
 {{- dict "meta.helm.sh/release-name" .Release.Name "meta.helm.sh/release-namespace" .Release.Namespace | toJson -}}
 {{- end }}
 
-{{/* "true" if an object stays when the release no longer has it, or else "". */}}
-{{- define "signalman.isKept" -}}
-{{- if eq (dig "annotations" "helm.sh/resource-policy" "" .metadata) "keep" }}true{{ end -}}
+{{/* "true" if a live object belongs to this release, or else "". The argument is a list: the root, and the object. */}}
+{{- define "signalman.isOwn" -}}
+{{- $owner := pick ((last .).metadata.annotations | default dict) "meta.helm.sh/release-name" "meta.helm.sh/release-namespace" -}}
+{{- if eq (toJson $owner) (include "signalman.owner" (first .)) }}true{{ end -}}
+{{- end }}
+
+{{- define "signalman.resourcePolicy" -}}
+{{- dig "annotations" "helm.sh/resource-policy" "" .metadata -}}
 {{- end }}
 
 {{/*

@@ -1,6 +1,6 @@
 {{/*
 What the Pods of `run` and of the board have in common: their user, where they run, and how they get the image. `selector` has
-their labels. The secure defaults are here and not in values.yaml, because `--reuse-values` ignores that file.
+their labels. The secure defaults are here and not in values.yaml, so that `podSecurityContext: null` does not remove them.
 */}}
 {{- define "signalman.podSettings" -}}
 {{- $values := .root.Values -}}
@@ -63,10 +63,10 @@ capabilities:
 {{- include "signalman.withoutNulls" $merged -}}
 {{- end }}
 
-{{/* The names of the pull Secrets from all three values, as a JSON list. An entry is a name, or has one. */}}
+{{/* The names of the pull Secrets from both values, as a JSON list. An entry is a name, or has one. */}}
 {{- define "signalman.pullSecrets" -}}
 {{- $names := list -}}
-{{- range list .Values.image.pullSecrets .Values.imagePullSecrets (.Values.global).imagePullSecrets -}}
+{{- range list .Values.imagePullSecrets (.Values.global).imagePullSecrets -}}
   {{- /* The schema does not check `global`, which belongs to other charts too. */ -}}
   {{- range ternary . (list .) (kindIs "slice" .) -}}
     {{- if kindIs "map" . }}{{ $names = append $names .name }}{{ else }}{{ $names = append $names . }}{{ end -}}

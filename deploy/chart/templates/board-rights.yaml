@@ -26,6 +26,11 @@ rules:
   - apiGroups: [batch]
     resources: [jobs]
     verbs: [list]
+  # Fleet's configuration has the interval at which its agents check in. Its namespace varies.
+  - apiGroups: [""]
+    resources: [configmaps]
+    resourceNames: [fleet-controller]
+    verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -1,4 +1,3 @@
-{{- /* An upgrade with --reuse-values has no defaults for values that the earlier chart lacked. */ -}}
 {{- $board := .Values.board | default dict -}}
 {{- $pod := dict "root" . "selector" "app.kubernetes.io/name: signalman-board" -}}
 {{- if $board.enabled }}

@@ -1,5 +1,5 @@
 {{- $budget := .Values.podDisruptionBudget | default dict }}
-{{- if get (include "signalman.aliased" . | fromJson) "podDisruptionBudget.enabled" }}
+{{- if $budget.enabled }}
 {{- range $index, $shard := prepend .Values.shards "" }}
 {{- if $index }}
 ---

@@ -1,4 +1,4 @@
-{{- $values := include "signalman.values" . | fromJson -}}
+{{- $values := .Values -}}
 # `status`, `history` and the board read the Leases to check whether Signalman is running. A Lease exposes a Pod name and two timestamps.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -11,7 +11,8 @@ rules:
     resources: [leases]
     resourceNames: [signalman{{ range $values.shards }}, signalman-shard-{{ . }}{{ end }}]
     verbs: [get]
-{{- if or $values.leaseReaderGroups ($values.board).enabled }}
+{{- $hasSubjects := or $values.leaseReaderGroups ($values.board).enabled }}
+{{- if or $hasSubjects (include "signalman.adopts" (list . "RoleBinding" .Release.Namespace "signalman-lease-reader")) }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -23,7 +24,7 @@ roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
   name: signalman-lease-reader
-subjects:
+subjects:{{ if not $hasSubjects }} []{{ end }}
   {{- range $values.leaseReaderGroups }}
   - apiGroup: rbac.authorization.k8s.io
     kind: Group

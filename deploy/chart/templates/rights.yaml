@@ -1,11 +1,9 @@
-{{- include "signalman.checks" . -}}
 apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: signalman
   namespace: {{ .Release.Namespace }}
-  {{- $annotations := merge (include "signalman.formMarker" . | fromYaml) ((.Values.serviceAccount).annotations | default dict) }}
-  {{- include "signalman.metadata" (dict "root" . "annotations" $annotations) | nindent 2 }}
+  {{- include "signalman.metadata" (dict "root" . "annotations" (.Values.serviceAccount).annotations) | nindent 2 }}
 ---
 # Signalman's cluster-wide permissions. Secrets have separate roles.
 apiVersion: rbac.authorization.k8s.io/v1
@@ -37,6 +35,11 @@ rules:
   - apiGroups: [events.k8s.io]
     resources: [events]
     verbs: [create]
+  # Fleet's configuration has the interval at which its agents check in. Its namespace varies.
+  - apiGroups: [""]
+    resources: [configmaps]
+    resourceNames: [fleet-controller]
+    verbs: [get]
   # The UID of kube-system identifies a new installation in the hidden markers of pull request comments.
   - apiGroups: [""]
     resources: [namespaces]

@@ -1,14 +1,20 @@
-{{- $values := include "signalman.values" . | fromJson -}}
-{{- if has "*" $values.secrets.namespaces }}
+{{- $readsAll := has "*" .Values.secrets.namespaces -}}
+{{- if or $readsAll (include "signalman.adopts" (list . "ClusterRole" "" "signalman-secrets")) }}
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: signalman-secrets
-  {{- include "signalman.metadata" (dict "root" .) | nindent 2 }}
+  {{- /* With this annotation, `doctor` can tell that the access was chosen, and that an upgrade keeps it. */}}
+  {{- $annotations := ternary (dict "signalman.dev/all-namespaces" "true") dict $readsAll }}
+  {{- include "signalman.metadata" (dict "root" . "annotations" $annotations) | nindent 2 }}
+{{- if $readsAll }}
 rules:
   - apiGroups: [""]
     resources: [secrets]
     verbs: [get]
+{{- else }}
+rules: []
+{{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -1,4 +1,4 @@
-{{- $values := include "signalman.values" . | fromJson -}}
+{{- $values := .Values -}}
 {{- range without ($values.secrets.namespaces | default list) "*" }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -56,8 +56,8 @@ const needed: Readonly<Record<keyof typeof resources, Readonly<Record<string, re
   kubernetesEvents: { [nameOf(resources.kubernetesEvents)]: ["create"] },
   secrets: { [nameOf(resources.secrets)]: ["get"] },
   namespaces: { [`${nameOf(resources.namespaces)} kube-system`]: ["get"] },
+  configMaps: { [`${nameOf(resources.configMaps)} fleet-controller`]: ["get"] },
   // Only `doctor` and `send` read these, with the user's own permissions.
-  configMaps: {},
   pods: {},
   deployments: {},
   roles: {},
@@ -69,15 +69,16 @@ const needed: Readonly<Record<keyof typeof resources, Readonly<Record<string, re
 describe("deploy/", () => {
   test("grants what the program uses, and nothing else", async () => {
     const expected = Object.assign({}, ...Object.values(needed)) as Record<string, readonly string[]>;
-    expect(await grants("signalman.yaml", "secrets-all-namespaces.yaml")).toEqual(expected);
+    expect(await grants("signalman.yaml", "secrets-all-namespaces.yaml", "secrets-one-namespace.yaml")).toEqual(expected);
   });
 
   test("no tenant role may write a status, which stores the effective spec", async () => {
     expect(Object.keys(await grants("tenant-roles.yaml")).filter((it) => /\*|\/status/.test(it))).toEqual([]);
   });
 
-  test("Secrets are read only by name, through an optional role", async () => {
+  test("Secrets are read only by name, through a role in one namespace", async () => {
     expect(Object.keys(await grants("signalman.yaml"))).not.toContain("/secrets");
+    expect(await grants("secrets-all-namespaces.yaml")).toEqual({});
     expect(await grants("secrets-one-namespace.yaml")).toEqual({ "/secrets": ["get"] });
     const one = (await readManifests(join(deploy, "secrets-one-namespace.yaml"))).map(({ kind }) => kind);
     expect(one).toEqual(["Role", "RoleBinding"]);

@@ -1,11 +1,12 @@
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { parse, parseAllDocuments } from "yaml";
+import { parseAllDocuments } from "yaml";
 import { type Recording, readRecording } from "../../../src/commands/replay/recording.ts";
 import { recordedCommitSchema } from "../../../src/commands/replay/recorded-commits.ts";
 import { type ReplayedRequest, replayRecording } from "../../../src/commands/replay/replay-recording.ts";
 import { apiVersion } from "../../../src/core/notification/schema/schema.ts";
 import { relabelled } from "../../stories/replay/relabelled.ts";
+import { readmeInstall } from "../../support/samples/readme-install.ts";
 import { readDocuments, root, withDefault } from "./markdown.ts";
 
 export const textOf = (file: string) => readFileSync(join(root, file), "utf8");
@@ -59,18 +60,9 @@ export async function playBesideInstall(example: string, story: keyof typeof sto
 
 /** The ClusterNotification of the README's `helm` command. */
 function installed() {
-  const { clusterNotification } = parse(textOf("deploy/chart/values.yaml")) as {
-    clusterNotification: { name: string; spec: { destinations: { github: object }[] } };
-  };
-  const auto = parse(textOf("deploy/chart/files/auto-values.yaml")) as Record<string, { recommended: unknown }>;
-  const unchanged = auto["clusterNotification.unchanged"]?.recommended;
-  const commitStatus = { scope: auto["clusterNotification.scope"]?.recommended };
-  const destinations = clusterNotification.spec.destinations.map((it) => ({
-    ...it,
-    unchanged,
-    ...("commitStatus" in it.github && { github: { commitStatus } }),
-  }));
-  return { apiVersion, kind: "ClusterNotification", metadata: { name: clusterNotification.name }, spec: { destinations } };
+  const { name, spec } = readmeInstall();
+  const destinations = spec.destinations.filter((it) => it.history === undefined);
+  return { apiVersion, kind: "ClusterNotification", metadata: { name }, spec: { destinations } };
 }
 
 /** Recorded commits follow each other within seconds. Slowed down, each has its outcome with the default timing. */

@@ -12,15 +12,3 @@ test("pages run and install only the reader's own copy, at this version", () => 
   const pinned = sources.map(([, owner, rest = ""]) => `${owner} ${rest.split(/[@#=]/)[1]}`);
   expect(new Set(pinned)).toEqual(new Set([`YOUR-ORG v${version}`]));
 });
-
-test("install.md has the chart's recommended settings", () => {
-  const rows = [
-    ...textsOf("docs/reference/install.md")
-      .join("")
-      .matchAll(/^\| `(.+?)` \| `(.+?)` \| `(.+?)` \|/gm),
-  ];
-  const told = rows.map(
-    ([, name, recommended, otherwise]) => `${name}: { recommended: ${recommended}, otherwise: ${otherwise} }`,
-  );
-  expect(told).toEqual(textsOf("deploy/chart/files/auto-values.yaml").join("").match(/^\w.*/gm));
-});

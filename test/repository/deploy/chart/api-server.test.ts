@@ -3,11 +3,12 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { promisify } from "node:util";
-import { afterAll, afterEach, beforeAll, expect, onTestFinished, test, vi } from "vitest";
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { type ControlPlane, startControlPlane } from "../../../e2e/servers/control-plane/start.ts";
 import { patienceMs } from "../../../patience.ts";
+import { paste } from "../../../support/samples/paste.ts";
 import { untouchedFormValues } from "./rancher-form.ts";
-import { beforeUsualValues, chartFolder, extractChart, helm } from "./render.ts";
+import { beforeSafeDefaults, chartFolder, extractChart, helm } from "./render.ts";
 
 /**
  * Tests that need `lookup`, Helm's stored values or admission. No Pod runs here. The first two need a cluster without the CRDs.
@@ -29,14 +30,19 @@ const deploy = (chart: string, values: object, ...flags: string[]) =>
   run(helm, ["upgrade", "--install", "signalman", chart, "--values=-", ...flags], JSON.stringify(values));
 const readManifest = () => run(helm, ["get", "manifest", "signalman"]);
 const readsAllSecrets = async () => (await kubectl("get clusterrolebinding signalman-secrets --ignore-not-found")) !== "";
-const readReplicas = () => kubectl("get deployment signalman --output=jsonpath={.spec.replicas}");
+const readNotification = () =>
+  kubectl("get clusternotification deployments --ignore-not-found --output=jsonpath={.metadata.uid}");
 
 beforeAll(async () => {
-  extractChart(beforeUsualValues, earlier);
+  extractChart(beforeSafeDefaults, earlier);
   controlPlane = await startControlPlane();
   for (const name of ["signalman", "fleet-default"]) await kubectl(`create namespace ${name}`);
 });
-afterEach(async () => void (await run(helm, ["uninstall", "signalman", "--ignore-not-found"])));
+afterEach(async () => {
+  await run(helm, ["uninstall", "signalman", "--ignore-not-found"]);
+  // The first test has no CRDs.
+  await kubectl("delete clusternotifications --all").catch(() => {});
+});
 afterAll(async () => {
   rmSync(earlier, { recursive: true });
   await controlPlane?.stop();
@@ -81,7 +87,6 @@ test("a first install and its hooks pass a policy that requires a label on every
   await expect.poll(probe).toContain("denied");
   const spec = { destinations: [{ name: "history", history: {} }] };
   const values = {
-    recommended: "byApp",
     shards: ["eu"],
     board: { enabled: true },
     commonLabels: { team: 7 },
@@ -97,47 +102,83 @@ test("a first install and its hooks pass a policy that requires a label on every
   expect(created.split("\n")).toHaveLength(3);
 });
 
-test("Rancher's untouched form gives a new install the recommended settings, and keeps them", async () => {
-  const values = untouchedFormValues();
-  await deploy(chartFolder, values);
-  const installed = await readManifest();
-  expect(installed).toContain("--require-secret-label");
-  expect(await readsAllSecrets()).toBe(false);
-  await deploy(chartFolder, untouchedFormValues(values));
-  expect(await readManifest()).toBe(installed);
-});
+/** Attempts an upgrade that must be stopped, and runs the steps in its error as a shell would. Returns the error. */
+async function followSteps(values: object, ...flags: string[]): Promise<string> {
+  const before = await readManifest();
+  const error = await deploy(chartFolder, values, ...flags).then(
+    () => "",
+    ({ stderr }: { stderr: string }) => stderr,
+  );
+  expect([error, await readManifest()]).toEqual([expect.stringContaining("execution error"), before]);
+  const commands = (error.match(/(?<=^ +)(kubectl|--).*/gm) ?? []).map((it) => it.replace(/^--/, "helm --"));
+  for (const [program = "", ...args] of paste(commands.join("\n")).calls)
+    await (program === "helm" ? deploy(chartFolder, values, ...args) : run(program, args));
+  return error;
+}
 
-test("the form does not switch an install that has the old defaults", async () => {
+test("0.6.0 without values is stopped, also through Rancher's form, until the printed steps are followed", async () => {
   await deploy(earlier, {});
-  // The upgrade changes the image's tag, and must change nothing else in the Deployment.
-  const readSpec = async () =>
-    (await kubectl("get deployment signalman --output=jsonpath={.spec}")).replace(/(?<=signalman:)[\d.]+/, "TAG");
-  const spec = await readSpec();
-  expect(spec).toContain("signalman:TAG");
-  for (const installed of [{}, untouchedFormValues()]) {
-    expect(await deploy(chartFolder, untouchedFormValues(installed))).toContain("--set recommended=byApp");
-    expect([await readSpec(), await readsAllSecrets()]).toEqual([spec, true]);
-  }
+  await kubectl("create namespace team-a");
+  await kubectl("create secret generic pager --namespace=team-a --from-literal=url=x");
+  const webhook = { urlSecretRef: { namespace: "team-a", name: "pager", key: "url" } };
+  const pager = { apiVersion: "signalman.dev/v1alpha1", kind: "ClusterNotification", metadata: { name: "pager" } };
+  await kubectl("create --filename=-", JSON.stringify({ ...pager, spec: { destinations: [{ name: "pager", webhook }] } }));
+  const error = await followSteps(untouchedFormValues({ recommended: "byAppIfNew" }));
+  expect(error).toMatch(/needs a label[^]*no longer be readable[^]*would create the ClusterNotification/);
+  expect([await readsAllSecrets(), await readNotification()]).toEqual([false, ""]);
+  expect(await readManifest()).toContain("namespace: team-a");
+  expect(await readManifest()).not.toContain("system:authenticated");
 });
 
-test("the form's default does not revert an install to the old defaults", async () => {
-  await deploy(chartFolder, { recommended: "byApp" });
-  await expect(deploy(chartFolder, untouchedFormValues())).rejects.toThrow("Set recommended to its previous value");
+test("0.6.0 with `recommended=byApp` needs no step, even if the upgrade omits that value", async () => {
+  await deploy(earlier, { recommended: "byApp" });
+  const uid = await readNotification();
+  await deploy(chartFolder, { logLevel: "debug" });
+  expect([await readsAllSecrets(), await readNotification()]).toEqual([false, uid]);
 });
 
-test.each(["--reuse-values", "--reset-then-reuse-values"])("with %s, the usual names replace the earlier ones", async (reuse) => {
-  await deploy(earlier, { disruptionBudget: { enabled: false } });
-  await deploy(chartFolder, { replicaCount: 3 }, reuse);
-  expect(await readReplicas()).toBe("3");
-  const budget = { podDisruptionBudget: { enabled: true } };
-  await expect(deploy(chartFolder, budget, reuse)).rejects.toThrow("--set disruptionBudget.enabled=true");
-  await deploy(chartFolder, budget, reuse, "--set=disruptionBudget.enabled=true");
-  await deploy(chartFolder, { replicaCount: 2 }, reuse);
-  expect([await readReplicas(), await readManifest()]).toEqual(["2", expect.stringContaining("kind: PodDisruptionBudget")]);
-});
-
-test("with --reuse-values, an earlier null stays", async () => {
-  await deploy(earlier, { disruptionBudget: { enabled: null }, podSecurityContext: { runAsUser: null } });
+test.each([
+  ["--reuse-values", {}],
+  [
+    "--reset-then-reuse-values",
+    { secrets: { namespaces: "auto", requireLabel: "auto" }, clusterNotification: { enabled: "auto" } },
+  ],
+  ["--reset-then-reuse-values", { replicas: 2, disruptionBudget: { enabled: true }, clusterNotification: { scope: "gitRepo" } }],
+])("the printed flags remove what %s brings from %j", async (flag, stored) => {
+  await deploy(earlier, { recommended: "byApp", name: "eu", ...stored });
+  expect(await followSteps({}, flag)).toContain("is not supported");
+  expect(await readManifest()).toMatch(/^(?=[^]*namespace: fleet-default)(?=[^]*value: "eu")(?=[^]*unchanged: skip)/);
   await deploy(chartFolder, {}, "--reuse-values");
-  expect(await readManifest()).not.toMatch(/kind: PodDisruptionBudget|runAsUser/);
+});
+
+describe.each(["--server-side=true", "--server-side=false"])("with %s, clusterNotification.enabled=false", (flag) => {
+  const off = { clusterNotification: { enabled: false } };
+
+  test("deletes the chart's ClusterNotification, in an upgrade and in a rollback, but an uninstall keeps it", async () => {
+    await deploy(chartFolder, {}, flag);
+    await deploy(chartFolder, off, flag, "--no-hooks");
+    expect(await readNotification()).toBe("");
+    await deploy(chartFolder, { clusterNotification: { enabled: true } }, flag);
+    await run(helm, ["rollback", "signalman"]);
+    expect(await readNotification()).toBe("");
+    await deploy(chartFolder, { clusterNotification: { enabled: true } }, flag);
+    await run(helm, ["uninstall", "signalman"]);
+    expect(await readNotification()).not.toBe("");
+    await deploy(chartFolder, off, flag);
+    expect(await readNotification()).toBe("");
+  });
+
+  test.each([1, 2])("deletes one that 0.6.0 has kept, after %i revisions", async (revisions) => {
+    for (const values of [{ recommended: "byApp" }, off].slice(0, revisions)) await deploy(earlier, values, flag);
+    expect(await readNotification()).not.toBe("");
+    await deploy(chartFolder, off, flag);
+    expect(await readNotification()).toBe("");
+  });
+
+  test("keeps the user's own of the same name", async () => {
+    await run("kubectl", ["create", "--filename", join(chartFolder, "../cluster-notification.yaml")]);
+    await deploy(chartFolder, off, flag);
+    await deploy(chartFolder, off, flag);
+    expect(await readNotification()).not.toBe("");
+  });
 });

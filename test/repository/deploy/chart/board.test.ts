@@ -14,6 +14,7 @@ test("the board is opt-in, has its own Deployment and account, and has no Ingres
     "Deployment signalman-board",
     "NetworkPolicy signalman-board",
     "Role signalman-board-visitor",
+    "RoleBinding signalman-lease-reader",
     "Service signalman-board",
     "ServiceAccount signalman-board",
   ]);

@@ -5,8 +5,7 @@ import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { describeSchema, readChartValues, type ValuesSchema } from "../../../../scripts/generate/chart-values.ts";
 import { root } from "../../docs/markdown.ts";
-import { chartDefaults } from "./rancher-form.ts";
-import { chartFolder, helm, render, renderValues } from "./render.ts";
+import { chartFolder, helm, render } from "./render.ts";
 
 // test/repository/docs/generated.test.ts fails if the generated parts are stale.
 const read = (file: string) => readFileSync(join(chartFolder, file), "utf8");
@@ -33,20 +32,18 @@ test("a value without a description, or without a type, stops the generator", ()
 });
 
 test("the defaults that values.yaml shows as comments are the real ones", () => {
-  const unset = values.filter(({ path }) => !path.includes(".") && !(path in chartDefaults));
-  expect(unset.map((it) => it.path)).toContain("replicaCount");
-  expect(renderValues(Object.fromEntries(unset.map((it) => [it.path, it.default])))).toEqual(render());
+  const unset = ["enabled", "clusterNotification.enabled", "podDisruptionBudget.maxUnavailable"];
+  const set = values.filter(({ path }) => unset.includes(path)).map((it) => `${it.path}=${JSON.stringify(it.default)}`);
+  expect(set).toHaveLength(unset.length);
+  expect(render({ set })).toEqual(render());
 });
 
-test("the README documents one name of each pair", () => {
+test("the README documents no value that is rejected or has no effect", () => {
   const readme = runHelm("show", "readme");
   // A release replaces this word with its own address.
   expect(readme.match(/deploy\/chart/g)).toHaveLength(1);
-  const { aliases } = parse(read("files/other-values.yaml")) as { aliases: Record<string, string> };
-  for (const [alias, name] of Object.entries(aliases)) {
-    expect(readme).toContain(`| \`${name}`);
-    expect(readme).not.toContain(`\`${alias}\``);
-  }
+  const { unsupported } = parse(read("files/other-values.yaml")) as { unsupported: object };
+  for (const name of Object.keys(unsupported)) expect(readme).not.toContain(`| \`${name}\``);
 });
 
 test("helm lint reports nothing", () => {

@@ -29,7 +29,7 @@ test.each([...worlds, ...hosts.map((it) => [`only ${it}`, onlyOn(`https://${it}/
     const commands = commandsIn((await stage.doctor("-o", "wide")).stdout).filter((it) => it.startsWith("helm"));
     const flags = commands.flatMap(valueOptionsOf);
     expect(flags).not.toEqual([]);
-    expect(render({ set: ["recommended=byApp"], flags }).has("Deployment signalman")).toBe(true);
+    expect(render({ flags }).has("Deployment signalman")).toBe(true);
   },
 );
 

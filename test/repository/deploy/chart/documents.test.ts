@@ -24,18 +24,20 @@ test("the chart accepts every value that install.md shows", () => {
   const byDefault = render();
   const added = [...objects.keys()].filter((it) => !byDefault.has(it));
   expect(added.toSorted()).toEqual([
-    "ClusterNotification deployments",
     "ConfigMap cattle-dashboards/signalman-dashboard",
     "Ingress signalman",
     "PodMonitor signalman",
     "PrometheusRule signalman",
-    "Role fleet-default/signalman-secrets",
     "Role team-a/signalman-secrets",
     "Role team-b/signalman-secrets",
-    "RoleBinding fleet-default/signalman-secrets",
     "RoleBinding team-a/signalman-secrets",
     "RoleBinding team-b/signalman-secrets",
   ]);
+});
+
+test("the destinations in install.md keep their scope and announceFailures", () => {
+  const objects = render({ valuesFile: valuesFile("destinations.yaml", markedYaml("destinations")) });
+  expect(JSON.stringify(objects.get("ClusterNotification deployments"))).toMatch(/"scope":"gitRepo".*"announceFailures":false/);
 });
 
 test("the values for OpenShift leave the user ID unset, and give a path that becomes a Route", () => {

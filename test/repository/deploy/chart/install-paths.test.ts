@@ -15,9 +15,6 @@ import { fleetYaml } from "../fleet-yaml.ts";
 import { untouchedFormValues } from "./rancher-form.ts";
 import { parseObjects, podsOf, render, renderValues, runKustomize } from "./render.ts";
 
-// With the chart's own defaults, Signalman reports nothing and may read every Secret. No install method may give them to a new
-// user.
-
 type Objects = ReadonlyMap<string, Manifest>;
 
 const start = useDoctorStage();
@@ -47,11 +44,6 @@ const renderDoctor = (arrange: (stage: DoctorStage) => unknown) => async () => {
   return renderCommand(commandsIn((await stage.doctor()).stdout).join("\n"));
 };
 
-async function installDefaults(stage: DoctorStage): Promise<void> {
-  await stage.install({ args: [] });
-  stage.remove("ClusterNotification", "/deployments");
-}
-
 const pages = globSync(["README.md", "deploy/chart/README.md", "docs/guide/*.md"], { cwd: root }).flatMap((file) =>
   (readFileSync(join(root, file), "utf8").match(/^helm upgrade --install[^`]+/gm) ?? []).map((command) => ({ file, command })),
 );
@@ -62,34 +54,35 @@ const paths: readonly (readonly [string, () => Objects | Promise<Objects>])[] = 
   ["setup", renderSetup],
   ["doctor, before the install", renderDoctor(() => {})],
   ["doctor, after the Deployment was deleted", renderDoctor((it) => it.notification("/a", "destinations: []"))],
-  ["doctor, after an install with the defaults", renderDoctor(installDefaults)],
   ["Rancher's form", () => renderValues(untouchedFormValues())],
   ["the Kustomize overlay", () => parseObjects(runKustomize(join(root, "overlays/recommended")))],
 ];
 
-/** What `recommended` decides. An install for another git host has its own token and destinations. */
+/** The permissions and what is reported. An install for another git host has its own token and destinations. */
 function summarize(objects: Objects) {
-  const bindings = [...objects].filter(([key]) => key.includes("Binding") && !key.includes("token"));
+  const bindings = [...objects].filter(
+    ([key]) => key.includes("Binding") && !/token|^ClusterRoleBinding .*secrets|lease/.test(key),
+  );
   const notification = JSON.stringify(objects.get("ClusterNotification deployments")?.["spec"] ?? null);
   return {
     bindings: Object.fromEntries(bindings.map(([key, it]) => [key, it["subjects"]])),
+    allSecrets: objects.get("ClusterRole signalman-secrets")?.["rules"] ?? [],
+    leaseReaders: objects.get("RoleBinding signalman-lease-reader")?.["subjects"] ?? [],
     args: podsOf(objects).containers[0].args,
     settings: notification.match(/"(?:scope|unchanged|announceFailures|history)":[^,}]*/g)?.toSorted() ?? [],
   };
 }
 
-const recommended = summarize(render({ set: ["recommended=byApp"] }));
+const defaults = summarize(render());
 
-test.each(paths)("%s gives the recommended install", async (_, renderPath) => {
+test.each(paths)("%s gives the default install", async (_, renderPath) => {
   const objects = await renderPath();
   const hasGitHost = objects.has("Service signalman");
-  expect(summarize(objects)).toEqual(hasGitHost ? recommended : { ...recommended, settings: [] });
+  expect(summarize(objects)).toEqual(hasGitHost ? defaults : { ...defaults, settings: [] });
 });
 
-test("the pages with an install are found, and the chart's defaults differ in each respect", () => {
+test("the pages with an install are found", () => {
   expect(pages.map((it) => it.file)).toEqual(
     expect.arrayContaining(["README.md", "deploy/chart/README.md", "docs/guide/first-hour.md", "docs/guide/other-hosts.md"]),
   );
-  const defaults = summarize(render());
-  for (const part of ["bindings", "args", "settings"] as const) expect(defaults[part]).not.toEqual(recommended[part]);
 });

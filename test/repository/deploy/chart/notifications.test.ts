@@ -8,7 +8,6 @@ import { refusal, render } from "./render.ts";
 
 const withCrds = ["Notification", "ClusterNotification"].map((it) => `--api-versions=signalman.dev/v1alpha1/${it}`);
 const options = (entries: unknown, ...flags: string[]) => ({
-  set: ["recommended=byApp"],
   only: ["notifications.yaml"],
   flags: [`--set-json=notifications=${JSON.stringify(entries)}`, ...flags],
 });

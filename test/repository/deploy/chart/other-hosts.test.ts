@@ -60,7 +60,11 @@ test("the token goes only to destinations that name no server and no credentials
   ];
   const destinations = JSON.stringify([{ name: "environment", gitlab: { deployment: {} } }, ...kept]);
   const objects = render({
-    set: ["clusterNotification.enabled=true", "gitlab.apiUrl=https://gitlab.com", "gitlab.sshHost=altssh.gitlab.com"],
+    set: [
+      "clusterNotification.history=false,clusterNotification.unchanged=",
+      "gitlab.apiUrl=https://gitlab.com",
+      "gitlab.sshHost=altssh.gitlab.com",
+    ],
     flags: [`--set-json=clusterNotification.spec.destinations=${destinations}`],
   });
   const tokenSecretRef = { namespace: "signalman", name: "signalman-gitlab", key: "token" };

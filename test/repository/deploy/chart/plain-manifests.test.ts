@@ -26,22 +26,26 @@ test.each([...plainManifestFiles(helm)])("%s matches what `npm run generate` ren
   expect(readFileSync(join(root, path), "utf8")).toBe(text);
 });
 
-test.each([
-  ["overlays/recommended", ["recommended=byApp"]],
-  ["deploy", ["publicUrl=https://signalman.example.com", "ingress.enabled=false"]],
-])("%s has a namespace, and the objects of the chart with %j", (folder, set) => {
-  const { "Namespace /signalman": namespace, ...objects } = parseObjects(runKustomize(join(root, folder)));
-  const expected = parseObjects(renderChart(helm, { set }));
+test.each(["deploy", "overlays/recommended"])("%s has a namespace, the chart's objects, and three without effect", (folder) => {
+  const {
+    "Namespace /signalman": namespace,
+    "ClusterRole /signalman-secrets": allSecrets,
+    "ClusterRoleBinding /signalman-secrets": _binding,
+    "RoleBinding signalman/signalman-lease-reader": leaseReaders,
+    ...objects
+  } = parseObjects(runKustomize(join(root, folder)));
+  const expected = parseObjects(renderChart(helm));
+  expect([allSecrets?.["rules"], leaseReaders?.["subjects"]]).toEqual([[], []]);
   expect(namespace).toBeDefined();
   expect(Object.keys(objects).toSorted()).toEqual(Object.keys(expected).toSorted());
   for (const [name, object] of Object.entries(expected)) expect(objects[name], name).toEqual(object);
 });
 
-test("the overlay's ClusterNotification is not marked as a hook or as part of a Helm release", () => {
-  expect(readFileSync(join(root, "overlays/recommended/cluster-notification.yaml"), "utf8")).not.toMatch(/helm\.sh|Helm|hook/);
+test("the ClusterNotification is not marked as a hook or as part of a Helm release", () => {
+  expect(readFileSync(join(root, "deploy/cluster-notification.yaml"), "utf8")).not.toMatch(/helm\.sh|Helm|hook/);
 });
 
-test("the example overlay of install.md gives the recommended install, with its own image and variable", () => {
+test("the example overlay of install.md gives the default install, with its own image and variable", () => {
   const folder = saveOwnOverlay(markedYaml("overlay").replace(/newTag: [\d.]+/, "newTag: mine"));
   const objects = parseObjects(runKustomize(join(folder, "overlays/mine")));
   expect(Object.keys(objects)).toEqual(Object.keys(parseObjects(runKustomize(join(root, "overlays/recommended")))));

@@ -22,13 +22,16 @@ export const { questions } = read("questions.yaml") as { questions: readonly Que
  *
  * The model follows rancher/dashboard at 17ad8a68ba. Its install page merges the installed values over values.yaml. Each question
  * then fills in its default if the value is undefined, also in an upgrade. Only what differs from values.yaml is sent.
+ * If values.yaml declares a `systemDefaultRegistry`, the page sets it to Rancher's `defaultRegistry`.
  */
-export function untouchedFormValues(installed: Values = {}): Values {
+export function untouchedFormValues(installed: Values = {}, defaultRegistry = ""): Values {
   let shown = mergeValues(chartDefaults, installed);
   for (const { variable, default: value } of questions) {
     const answer = variable.split(".").reduceRight((inner, name) => ({ [name]: inner }), value);
     if (value !== undefined) shown = mergeValues(answer as Values, shown);
   }
+  if (JSON.stringify(chartDefaults["global"]).includes('"systemDefaultRegistry"'))
+    shown = mergeValues(shown, { global: { cattle: { systemDefaultRegistry: defaultRegistry } } });
   return mergeValues(diffValues(chartDefaults, shown), { global: { cattle: { clusterId: "local", clusterName: "local" } } });
 }
 

@@ -13,6 +13,9 @@ test.each([
   ["registry.example.com/signalman", "mirror.example.com", "registry.example.com/signalman:v1"],
   ["registry:5000/signalman", "mirror.example.com", "registry:5000/signalman:v1"],
   ["localhost/signalman", "mirror.example.com", "localhost/signalman:v1"],
+  ["signalman", "registry.rancher.com", "ghcr.io/signalman:v1"],
+  ["signalman", "stgregistry.suse.com/", "ghcr.io/signalman:v1"],
+  ["signalman", "rancher.com.example.org", "rancher.com.example.org/signalman:v1"],
   ["signalman", "", "ghcr.io/signalman:v1"],
 ])("the repository %s with Rancher's registry %j is %s", (repository, registry, image) => {
   const set = [`image.repository=${repository}`, "image.tag=v1", `global.cattle.systemDefaultRegistry=${registry}`];
@@ -44,7 +47,7 @@ test.each([
   const needs = [
     "workloads.workspaces={fleet-default}",
     "certificateAuthorities.configMapName=authorities",
-    "image.pullSecrets={pull}",
+    "imagePullSecrets={pull}",
   ];
   const objects = render({ namespace: "platform", set: ["rancherBackup.enabled=true", ...needs, ...access] });
   const within = { apiVersion: "v1", namespaces: ["platform"] };
@@ -59,34 +62,24 @@ test.each([
 });
 
 test.each(questions)("Rancher's form can show the default of $variable", ({ variable, type, options = [] }) => {
-  // A list shows `auto` as no entries, but a checkbox cannot show it.
   const shown: Readonly<Record<string, unknown[]>> = {
     string: [expect.any(String)],
     boolean: [true, false],
-    enum: [...options, ...[true, false].filter((it) => options.includes(String(it)))],
-    "array[string]": [expect.any(Array), "auto"],
+    enum: [...options, undefined],
+    "array[string]": [expect.any(Array)],
   };
-  expect({ ...chartDefaults, ...untouchedFormValues() }).toHaveProperty(variable, expect.toBeOneOf(shown[type] ?? []));
+  const value = variable.split(".").reduce<unknown>((parent, name) => (parent as Record<string, unknown>)[name], chartDefaults);
+  expect(value).toBeOneOf(shown[type] ?? []);
   for (const option of options) expect(render({ flags: [`--set-string=${variable}=${option}`] }).size).toBeGreaterThan(0);
 });
 
-test("the form defaults to the recommended settings, and has no other way to turn on statuses", () => {
-  const variables = questions.map((it) => it.variable);
-  expect(variables[0]).toBe("recommended");
-  expect(variables).toEqual(expect.arrayContaining(["clusterNotification.unchanged", "secrets.namespaces"]));
-  expect(variables).not.toContain("clusterNotification.enabled");
+test("the untouched form sets no value of the chart", () => {
+  expect(Object.keys(untouchedFormValues())).toEqual(["global"]);
 });
 
-test("the untouched form of a new install gives the objects of byApp", () => {
-  const objects = new Map(render({ flags: [`--set-json=${JSON.stringify(untouchedFormValues())}`] }));
-  const recommended = new Map(render({ set: ["recommended=byApp"] }));
-  // The ServiceAccount has an annotation that records the decision.
-  for (const it of [objects, recommended]) it.delete("ServiceAccount signalman");
-  expect(objects).toEqual(recommended);
-});
-
-test.each(["byApp", true, "false"])("the untouched form of an upgrade keeps recommended=%j", (recommended) => {
-  expect(untouchedFormValues({ recommended })).toMatchObject({ recommended });
+test("the form does not replace the release's registry with Rancher's default, and has a field for a mirror", () => {
+  expect(untouchedFormValues({}, "vendor.example.com")).toEqual(untouchedFormValues());
+  expect(questions.map((it) => it.variable)).toContain("image.registry");
 });
 
 test("the catalog offers the chart in Rancher's own cluster, on the Kubernetes versions that Helm accepts", () => {

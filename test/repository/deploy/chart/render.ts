@@ -7,8 +7,8 @@ import { root } from "../../docs/markdown.ts";
 
 export const helm = findHelm() ?? missing();
 export const chartFolder = join(root, "deploy/chart");
-/** The last release whose chart supports only its own names for the conventional Helm values. */
-export const beforeUsualValues = "01ee9dc5";
+/** 0.6.0, the last release whose defaults report nothing and can read every Secret. */
+export const beforeSafeDefaults = "53494d81";
 
 /** The chart's objects by "Kind name", or by "Kind namespace/name" outside of the release's namespace. */
 export function render(options: RenderOptions = {}): ReadonlyMap<string, Manifest> {

@@ -17,13 +17,15 @@ writeFileSync(
 );
 
 test("with an alias and the parent's globals, it has the same objects as the standalone chart", () => {
-  const values = { recommended: "byApp", replicaCount: 3, commonLabels: { team: "a" }, podSecurityContext: { runAsUser: null } };
+  const values = { replicaCount: 3, commonLabels: { team: "a" }, podSecurityContext: { runAsUser: null } };
   const global = { domain: "example.com", image: { tag: "other" }, labels: ["a"] };
   const objects = new Map(renderValues({ notifier: { ...values, enabled: true }, global }, parent));
   objects.delete("Notes notes");
   const expected = renderValues(values);
   // `doctor` recognizes a subchart by this.
-  Object.assign(expected.get("Deployment signalman")!.metadata, { annotations: { "signalman.dev/subchart": "true" } });
+  Object.assign(expected.get("Deployment signalman")!.metadata, {
+    annotations: { "signalman.dev/safe-defaults": "true", "signalman.dev/subchart": "true" },
+  });
   expect(objects).toEqual(expected);
 });
 
@@ -44,20 +46,10 @@ test("the parent's registry and pull Secrets reach all Pods", () => {
 });
 
 test("each value in the notes' commands is prefixed with the alias", () => {
-  const spec = { destinations: [{ name: "a", webhook: { urlSecretRef: { name: "a", key: "url" } } }] };
-  const valueSets = [
-    { replicaCount: 0, board: { enabled: true } },
-    { recommended: "byApp", notifications: [{ metadata: { name: "a", namespace: "b" }, spec }] },
-    { clusterNotification: { enabled: false } },
-  ];
-  const notes = valueSets.map((notifier) => renderValues({ notifier }, parent).get("Notes notes")?.["text"] as string).join("");
-  const names = new Set(notes.match(/(?<=--set\S* '?)[\w.]+/g));
-  expect([...names].filter((it) => !it.startsWith("notifier."))).toEqual([]);
-  expect([...names]).toEqual(
-    expect.arrayContaining(["recommended", "replicaCount", "board.from", "secrets.namespaces"].map((it) => `notifier.${it}`)),
-  );
+  const notes = renderValues({ notifier: { board: { enabled: true } } }, parent).get("Notes notes")?.["text"] as string;
+  expect(notes.match(/(?<=--set\S* '?)[\w.]+/g)).toEqual(["notifier.board.from"]);
 });
 
-test("the value in an error's remedy is also prefixed with the alias", () => {
-  expect(() => renderValues({ notifier: { replicas: 3, replicaCount: 4 } }, parent)).toThrow("--set notifier.replicas=2");
+test("the value in an error is also prefixed with the alias", () => {
+  expect(() => renderValues({ notifier: { replicas: 3 } }, parent)).toThrow("notifier.replicas is not supported");
 });

@@ -5,7 +5,6 @@ import { podsOf, refusal, render, renderValues, variablesOf } from "./render.ts"
 const deployments = ["signalman", "signalman-shard-eu", "signalman-board"];
 const on = { enabled: true };
 const everything = {
-  recommended: "byApp",
   shards: ["eu"],
   publicUrl: "https://hooks.example.com",
   ...Object.fromEntries(["board", "networkPolicy", "appAlerts", "dashboard", "rancherBackup"].map((it) => [it, on])),

@@ -8,26 +8,26 @@ const byDefault = render();
 describe("what is installed", () => {
   test("by default: one Deployment, with its roles and CRDs, and no Ingress", () => {
     expect([...byDefault.keys()].toSorted()).toEqual([
+      "ClusterNotification deployments",
       "ClusterRole signalman",
       "ClusterRole signalman-editor",
-      "ClusterRole signalman-secrets",
       "ClusterRole signalman-viewer",
       "ClusterRoleBinding signalman",
-      "ClusterRoleBinding signalman-secrets",
       "CustomResourceDefinition clusternotifications.signalman.dev",
       "CustomResourceDefinition deliveries.signalman.dev",
       "CustomResourceDefinition notifications.signalman.dev",
       "CustomResourceDefinition rollouthistories.signalman.dev",
       "Deployment signalman",
       "PodDisruptionBudget signalman",
+      "Role fleet-default/signalman-secrets",
       "Role signalman",
       "Role signalman-lease-reader",
+      "RoleBinding fleet-default/signalman-secrets",
       "RoleBinding signalman",
-      "RoleBinding signalman-lease-reader",
       "Service signalman",
       "ServiceAccount signalman",
     ]);
-    expect(podsOf(byDefault).containers[0].args).toEqual(["run", "--no-app"]);
+    expect(podsOf(byDefault).containers[0].args).toEqual(["run", "--no-app", "--require-secret-label"]);
   });
 
   test("the listed groups may read the Lease of each shard", () => {
@@ -63,7 +63,11 @@ describe("what is installed", () => {
       ["appAlerts.enabled=true"],
       ["PodMonitor signalman", "PrometheusRule signalman", "PrometheusRule signalman-apps"],
     ],
-    ["a first Notification", ["clusterNotification.enabled=true"], ["ClusterNotification deployments"]],
+    [
+      "Secrets of all namespaces",
+      ["secrets.namespaces={*}"],
+      ["ClusterRole signalman-secrets", "ClusterRoleBinding signalman-secrets"],
+    ],
     [
       "Secrets of two namespaces",
       ["secrets.namespaces={team-a,team-b}"],
@@ -90,25 +94,15 @@ describe("what is installed", () => {
   test("a release in another namespace puts all its objects there", () => {
     const objects = render({ namespace: "platform", set: ["publicUrl=https://hooks.example.com"] });
     const namespaces = [...objects.values()].map(({ metadata }) => metadata.namespace);
-    expect(new Set(namespaces)).toEqual(new Set([undefined, "platform"]));
+    expect(new Set(namespaces)).toEqual(new Set([undefined, "platform", "fleet-default"]));
     expect(JSON.stringify([...objects.values()])).not.toContain('"namespace":"signalman"');
   });
 });
 
 describe("the settings of `run`", () => {
-  test("a label on Secrets is required only on request", () => {
-    const isRequired = (set: readonly string[]) =>
-      JSON.stringify([...render({ set }).values()]).includes("--require-secret-label");
-    expect([isRequired([]), isRequired(["secrets.requireLabel=true"])]).toEqual([false, true]);
-  });
-
   test("include metrics for failing apps only if the operator enables app alerts", () => {
     const namesApps = (set: string[]) => podsOf(render({ set })).containers[0].args.includes("--app-metrics");
-    expect([[], ["alerts.enabled=true", "recommended=byApp"], ["appAlerts.enabled=true"]].map(namesApps)).toEqual([
-      false,
-      false,
-      true,
-    ]);
+    expect([[], ["alerts.enabled=true"], ["appAlerts.enabled=true"]].map(namesApps)).toEqual([false, false, true]);
   });
 
   test("come from the chart's values", () => {
@@ -132,7 +126,14 @@ describe("the settings of `run`", () => {
       // Code generation from strings is not under test here.
       expect(read.problems.filter(({ code }) => code !== "UnsafeRuntime")).toEqual([]);
     }
-    expect(args).toEqual(["run", "--no-app", "--strict-egress", "--allow-egress=10.0.0.0/8", "--allow-egress=hooks.example.com"]);
+    expect(args).toEqual([
+      "run",
+      "--no-app",
+      "--require-secret-label",
+      "--strict-egress",
+      "--allow-egress=10.0.0.0/8",
+      "--allow-egress=hooks.example.com",
+    ]);
     expect(variablesOf(pods)).toMatchObject({
       AGENT_CHECKIN_INTERVAL: "1h",
       HTTPS_PROXY: "http://proxy.example.com:3128",
@@ -151,18 +152,18 @@ describe("the settings of `run`", () => {
     expect(pods.containers[0].volumeMounts).toMatchObject([{ mountPath: variablesOf(pods)["RESTART_ON"] }]);
     const none = podsOf(render({ set: ["github.enabled=false"] }));
     expect([none.containers[0].envFrom, none["volumes"]]).toEqual([undefined, undefined]);
-    expect(none.containers[0].args).toEqual(["run", "--no-app"]);
+    expect(none.containers[0].args).toEqual(["run", "--no-app", "--require-secret-label"]);
   });
 
   test("with a public URL it serves GitHub's webhooks, and a shard does not", () => {
     const objects = render({ set: ["publicUrl=https://hooks.example.com", "shards={eu}"] });
     const { args } = podsOf(objects).containers[0];
-    expect(args).toEqual(["run"]);
+    expect(args).toEqual(["run", "--require-secret-label"]);
     const env = { ...variablesOf(podsOf(objects)), APP_ID: "1", PRIVATE_KEY: samplePrivateKey, WEBHOOK_SECRET: "x" };
     const read = readSettings("run", { args: args.slice(1), env });
     expect(read.kind === "refused" ? read.problems.filter(({ code }) => code !== "UnsafeRuntime") : []).toEqual([]);
     const shard = podsOf(objects, "signalman-shard-eu");
-    expect(shard.containers[0].args).toEqual(["run", "--no-app"]);
+    expect(shard.containers[0].args).toEqual(["run", "--no-app", "--require-secret-label"]);
     expect(variablesOf(shard)).toMatchObject({ SIGNALMAN_SHARD_ID: "eu" });
   });
 
@@ -178,27 +179,13 @@ describe("the settings of `run`", () => {
   });
 });
 
-test("clusterNotification.unchanged applies to the destinations that do not set it, and only on request", () => {
+test("clusterNotification.unchanged applies to the destinations that do not set it", () => {
   const flags = ['--set-json=clusterNotification.spec.destinations=[{"name":"a"},{"name":"b","unchanged":"report"}]'];
   const specWith = (...set: string[]) =>
-    render({ flags, set: ["clusterNotification.enabled=true", ...set] }).get("ClusterNotification deployments")?.["spec"];
+    render({ flags, set: ["clusterNotification.history=false", ...set] }).get("ClusterNotification deployments")?.["spec"];
   const own = { name: "b", unchanged: "report" };
-  expect(specWith()).toEqual({ destinations: [{ name: "a" }, own] });
-  expect(specWith("clusterNotification.unchanged=skip")).toEqual({ destinations: [{ name: "a", unchanged: "skip" }, own] });
-});
-
-test("clusterNotification.announceFailures applies to the comments that do not set it, and only on request", () => {
-  const silent = { name: "a", github: { pullRequestComment: { announceFailures: false } } };
-  const others = [silent, { name: "b", github: { commitStatus: {} } }, { name: "c", webhook: { url: "https://example.com" } }];
-  const comments = (pullRequestComment: object) =>
-    ["github", "gitea", "gitlab"].map((host) => ({ name: host, [host]: { pullRequestComment } }));
-  const flags = [`--set-json=clusterNotification.spec.destinations=${JSON.stringify([...others, ...comments({})])}`];
-  const specWith = (...set: string[]) =>
-    render({ flags, set: ["clusterNotification.enabled=true", ...set] }).get("ClusterNotification deployments")?.["spec"];
-  expect(specWith()).toEqual({ destinations: [...others, ...comments({})] });
-  expect(specWith("clusterNotification.announceFailures=true")).toEqual({
-    destinations: [...others, ...comments({ announceFailures: true })],
-  });
+  expect(specWith("clusterNotification.unchanged=")).toEqual({ destinations: [{ name: "a" }, own] });
+  expect(specWith()).toEqual({ destinations: [{ name: "a", unchanged: "skip" }, own] });
 });
 
 test("clusterNotification.history adds one history, which gets no `unchanged`", () => {
@@ -240,7 +227,7 @@ describe("invalid values are rejected with a remedy", () => {
     ["a misspelt value", ["imgae.tag=1"], /imgae.* not allowed/],
     ["a misspelt nested value", ["github.secretname=app"], /github.*secretname.* not allowed/],
     ["root as the user", ["podSecurityContext.runAsUser=0"], /runAsUser.* 1/],
-    ["a wrong type", ["replicas=two"], /replicas.*integer/],
+    ["a wrong type", ["replicaCount=two"], /replicaCount.*integer/],
     ["a variable that the chart needs itself", ["env.PORT=1"], /env.PORT cannot be changed/],
     ["an invalid policy", ["repositoryPolicy={acme/shop}"], /repositoryPolicy.0.*does not match/i],
     ["webhooks without an App", ["publicUrl=https://a.example.com", "github.enabled=false"], /or set github.enabled=true\./],

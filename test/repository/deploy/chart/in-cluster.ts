@@ -12,15 +12,16 @@ import { helm } from "./render.ts";
 
 export interface StoredObject {
   readonly kind: string;
-  readonly metadata: { readonly name: string; readonly namespace?: string };
+  readonly metadata: { readonly name: string; readonly namespace?: string; readonly [field: string]: unknown };
   readonly [field: string]: unknown;
 }
 
 /** The kinds that the chart looks up. */
 const kindsByVersion: Readonly<Record<string, readonly string[]>> = {
   v1: ["Namespace", "Secret"],
-  "fleet.cattle.io/v1alpha1": ["GitRepo", "HelmOp", "GitRepoRestriction"],
-  "monitoring.coreos.com/v1": ["Prometheus"],
+  "fleet.cattle.io/v1alpha1": ["GitRepo", "HelmOp", "GitRepoRestriction", "Policy", "Cluster"],
+  "apps/v1": ["Deployment"],
+  "rbac.authorization.k8s.io/v1": ["Role", "RoleBinding", "ClusterRole", "ClusterRoleBinding"],
   "signalman.dev/v1alpha1": ["Notification", "ClusterNotification"],
 };
 
@@ -34,10 +35,14 @@ function respond(url: string, objects: readonly StoredObject[]): object | undefi
   if (url.startsWith("/version")) return { major: "1", minor: "33", gitVersion: "v1.33.0" };
   if (/^\/api(\?|$)/.test(url)) return { kind: "APIVersions", versions: ["v1"] };
   if (/^\/apis(\?|$)/.test(url)) return { kind: "APIGroupList", groups: Object.keys(kindsByVersion).slice(1).map(groupOf) };
-  const path = /^\/apis?\/((?:[^/]+\.[^/]+\/)?v[^/?]+)(?:\/namespaces\/([^/]+)(?=\/))?(?:\/([^/?]+))?(?:\/([^/?]+))?/;
+  const path = /^\/apis?\/((?:[^/]+\/(?=v\d))?v[^/?]+)(?:\/namespaces\/([^/]+)(?=\/))?(?:\/([^/?]+))?(?:\/([^/?]+))?/;
   const [, apiVersion = "", namespace, kind, name] = path.exec(url)?.map((it) => it && decodeURIComponent(it)) ?? [];
   if (kind === undefined) {
-    const resources = kindsByVersion[apiVersion]?.map((it) => ({ name: it, kind: it, namespaced: it !== "Namespace" }));
+    const resources = kindsByVersion[apiVersion]?.map((it) => ({
+      name: it,
+      kind: it,
+      namespaced: !/^(Namespace|Cluster.+)$/.test(it),
+    }));
     return resources && { kind: "APIResourceList", groupVersion: apiVersion, resources };
   }
   const items = objects
@@ -62,7 +67,7 @@ async function serve(objects: readonly StoredObject[]): Promise<object> {
 }
 
 /** The notes in a cluster that has `objects`, or Helm's error. */
-export async function renderNotes(
+export async function renderInCluster(
   values: object,
   objects: readonly StoredObject[] = [],
   namespace = "signalman",
@@ -87,7 +92,7 @@ export async function renderNotes(
     "--dry-run=server",
     `--namespace=${namespace}`,
     `--kubeconfig=${write("kubeconfig", await serve([...namespaces, ...objects]))}`,
-    `--values=${write("values.json", { recommended: "byApp", image: { repository: "acme/signalman" }, ...values })}`,
+    `--values=${write("values.json", { image: { repository: "acme/signalman" }, ...values })}`,
     ...Object.entries(kindsByVersion).flatMap(([version, kinds]) => kinds.map((it) => `--api-versions=${version}/${it}`)),
   ];
   const { stderr } = await promisify(execFile)(helm, args, { env: { HOME: folder } }).catch((error: { stderr: string }) => error);
