@@ -58,7 +58,7 @@ describe("before the install", () => {
         This is the check-in interval of the Fleet agents.
           --set env.AGENT_CHECKIN_INTERVAL=1m
       To install Signalman without the grants, set IMAGE to your image repository and run:
-          helm upgrade --install signalman deploy/chart --namespace signalman --create-namespace --reset-then-reuse-values --wait --set image.repository="\${IMAGE:?}" --set recommended=byApp --set-json 'secrets.namespaces=["fleet-default","team-a"]' --set-json 'shards=["two"]' --set env.AGENT_CHECKIN_INTERVAL=1m
+          helm upgrade --install signalman deploy/chart --namespace signalman --create-namespace --reset-then-reuse-values --wait --set image.repository="\${IMAGE:?}" --set-json 'secrets.namespaces=["fleet-default","team-a"]' --set-json 'shards=["two"]' --set env.AGENT_CHECKIN_INTERVAL=1m
 
       0 errors, 1 warning. Ready to install.
       "
@@ -290,7 +290,7 @@ describe("what the user may not read", () => {
 
       Git hosts: github.com (1 GitRepo)
 
-      1 error, 0 warnings, 5 not checked. Some notifications cannot be delivered.
+      1 error, 0 warnings, 5 not checked. Fix the errors in the order shown.
       "
     `);
   });

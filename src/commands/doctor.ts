@@ -1,4 +1,5 @@
 import { systemClock } from "../clock/system-clock.ts";
+import type { DnsResolver } from "../http/resolve.ts";
 import { UserReader } from "../kubernetes/install/user-reader.ts";
 import { hasStatus } from "../kubernetes/kubernetes-error.ts";
 import { probeList } from "../kubernetes/list-each.ts";
@@ -10,19 +11,26 @@ import { formatDoctorReport } from "./doctor/format-report.ts";
 import { type DoctorReport, examineCluster } from "./doctor/examine.ts";
 import { RemedyBuilder } from "./doctor/remedies.ts";
 import { getGitRepoFullName } from "./doctor/survey.ts";
+import type { Command } from "./invocation.ts";
 import { toPrintableJson } from "./terminal/table.ts";
 import { toJsonTime, getOutputWidth } from "./terminal/view.ts";
 
 /**
  * `doctor`: shows what Signalman will do in this fleet, and what keeps a message from arriving. It only reads. Exit codes:
  * - 0: nothing was found that stops a message
- * - 1: a message cannot be delivered, or the cluster cannot be used
+ * - 1: a message cannot be delivered, an upgrade needs a step, or the cluster cannot be used
  * - 2: wrong usage
- * - 3: nothing was found, but the user lacks the permissions for some checks
+ * - 3: nothing was found, but some checks were skipped
  */
-export const doctorCommand = defineCommand("doctor", diagnose, describeClusterError);
+export const doctorCommand = createDoctorCommand();
 
-async function diagnose({ settings, connections, signal, env, stdout, printNote }: CommandContext): Promise<number> {
+/** `resolve` replaces the system's DNS resolver. */
+export function createDoctorCommand(resolve?: DnsResolver): Command {
+  return defineCommand("doctor", (call) => diagnose(call, resolve), describeClusterError);
+}
+
+async function diagnose(call: CommandContext, resolve: DnsResolver | undefined): Promise<number> {
+  const { settings, connections, signal, env, stdout, printNote } = call;
   const client = await connections.kubernetes();
   const hasFleet = await probeList(client, resources.gitRepos, signal).then(
     () => true,
@@ -44,6 +52,7 @@ async function diagnose({ settings, connections, signal, env, stdout, printNote 
   const report = await examineCluster({
     reader: new UserReader(client, signal),
     remedies,
+    resolve,
     namespace,
     installNamespace: settings.installNamespace,
     now: () => systemClock.now(),

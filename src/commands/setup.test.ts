@@ -67,7 +67,7 @@ describe("the manifest flow", () => {
         1. Install it on the repositories that your GitRepos use: https://github.com/apps/signalman/installations/new
         2. GitHub sends webhooks to https://signalman.acme.example. Route that URL to the Service signalman in namespace signalman, port 80.
         3. If Signalman is not installed yet, set IMAGE to your image repository and run:
-           helm upgrade --install signalman deploy/chart --namespace signalman --create-namespace --reset-then-reuse-values --wait --set image.repository="\${IMAGE:?}" --set recommended=byApp --set publicUrl=https://signalman.acme.example
+           helm upgrade --install signalman deploy/chart --namespace signalman --create-namespace --reset-then-reuse-values --wait --set image.repository="\${IMAGE:?}" --set publicUrl=https://signalman.acme.example
       If Signalman is already running in namespace signalman, it loads the keys automatically within two minutes.
       "
     `);

@@ -1,22 +1,29 @@
-import { listRuleUses } from "../../core/active-rules/preflight/rule-uses.ts";
+import { type PreflightRuleUse, isMutedUse, listAllRuleUses } from "../../core/active-rules/preflight/rule-uses.ts";
+import type { DnsResolver } from "../../http/resolve.ts";
 import type { Install } from "../../kubernetes/install/read-install.ts";
 import { type UserReader, forbidden } from "../../kubernetes/install/user-reader.ts";
 import { compareCheckins, checkCheckinInterval, setCheckinInterval } from "./checkin-interval.ts";
 import { chooseInstall } from "./choose-install.ts";
+import { checkDefaultNotification } from "./default-notification.ts";
+import { checkEgress } from "./egress-findings.ts";
 import { type DoctorFinding, createNotCheckedFinding, findingSeverities } from "./finding.ts";
 import { type DetectedGitHost, detectGitHosts } from "./git-hosts.ts";
 import { type NeededValues, readNeededValues } from "./helm-values.ts";
 import { checkGitHosts } from "./host-findings.ts";
+import { checkIneffectiveSettings } from "./ineffective-settings.ts";
+import { checkMonitoring } from "./monitoring-findings.ts";
 import { findDeniedNotifications, checkNotifications } from "./notification-findings.ts";
 import { checkPagingCoverage } from "./pager-findings.ts";
 import { type FleetObjects, type ReadKind, readFleetObjects } from "./read-fleet.ts";
 import type { RemedyBuilder } from "./remedies.ts";
 import { type RunningStatus, checkRunning, hasCrds, readLeases } from "./running.ts";
+import { checkSecretAccess } from "./secret-access.ts";
 import { findSecretProblems } from "./secret-findings.ts";
 import { checkStuckReports } from "./stuck-findings.ts";
 import { type FleetSurvey, surveyFleet } from "./survey.ts";
 import { type DoctorAppProblem, listOfflineClusters, listAppProblems } from "./app-problems.ts";
 import { checkUnreportedGitRepos } from "./unreported.ts";
+import { addUpgradeCommands, readUpgradePlan } from "./upgrade-plan.ts";
 import { type ClusterVersions, readClusterVersions } from "./versions.ts";
 import { type WorkspaceSummary, checkProductionByDefault, summarizeWorkspaces } from "./workspaces.ts";
 import { capitalize } from "../../core/text/letter-case.ts";
@@ -39,6 +46,8 @@ export interface DoctorReport extends Pick<ClusterVersions, "kubernetes" | "flee
 interface ExamineOptions {
   readonly reader: UserReader;
   readonly remedies: RemedyBuilder;
+  /** undefined for the system's resolver. */
+  readonly resolve: DnsResolver | undefined;
   /** The only namespace to show; "" for all. */
   readonly namespace: string;
   /** The namespace of the install that the user has chosen; "" for none. */
@@ -67,7 +76,7 @@ export async function examineCluster(options: ExamineOptions): Promise<DoctorRep
   const findings = [
     ...versions.findings,
     ...running.findings,
-    ...(isInstalled && hasOwnKinds ? await checkInstall({ survey, fleet, reader, remedies, install, running, helmValues }) : []),
+    ...(isInstalled && hasOwnKinds ? await checkInstall({ ...options, survey, fleet, install, running }) : []),
     ...checkCheckinInterval(checkins, { install, remedies, fleetNamespace: versions.fleetNamespace }),
     ...checkProductionByDefault(survey, remedies),
     ...chosen.findings,
@@ -105,38 +114,59 @@ function hasRead({ forbiddenKinds }: FleetObjects, kinds: readonly ReadKind[]): 
   return kinds.every((it) => !forbiddenKinds.has(it));
 }
 
-interface InstallContext extends Pick<ExamineOptions, "reader" | "remedies"> {
+interface InstallContext extends Pick<ExamineOptions, "reader" | "remedies" | "resolve"> {
   readonly survey: FleetSurvey;
   readonly fleet: FleetObjects;
   readonly install: Install | null;
   readonly running: RunningStatus;
-  readonly helmValues: readonly NeededValues[];
 }
 
 async function checkInstall(context: InstallContext): Promise<readonly DoctorFinding[]> {
-  const { survey, fleet, running } = context;
-  const { state, isShown } = survey;
-  const uses = listRuleUses(state).filter(({ gitRepo, shownBy }) =>
-    gitRepo === null ? shownBy.some((it) => it.namespace === "" || isShown(it.namespace)) : isShown(gitRepo.namespace),
+  const { survey, fleet, running, install } = context;
+  const { shown = [], hidden = [] } = Object.groupBy(listAllRuleUses(survey.state), (it) =>
+    isShownUse(it, survey) ? "shown" : "hidden",
   );
+  const active = shown.filter((it) => !isMutedUse(it));
   const hasRules = hasRead(fleet, ruleKinds);
   const isComplete = hasRules && hasRead(fleet, verdictKinds) && !fleet.isNamespaceOnly;
-  const causes = [
-    ...checkGitHosts(uses, context),
-    ...(await findSecretProblems(uses, {
-      ...context,
-      clusters: [...state.inventory.clusters()],
-      gitRepos: [...state.inventory.gitRepos()],
-    })),
-    ...(hasRules ? checkUnreportedGitRepos(context) : []),
-  ];
-  const stuck = checkStuckReports(uses, { ...context, denied: findDeniedNotifications(fleet.notifications) });
+  const ofCredentials = [...checkGitHosts(active, context), ...(await findSecretProblems(shown, context))];
+  const ofSettings = install === null ? [] : await checkSettings(shown, { ...context, install, hiddenUses: hidden });
+  const unreported = hasRules ? checkUnreportedGitRepos(context) : [];
+  const stuck = checkStuckReports(active, { ...context, denied: findDeniedNotifications(fleet.notifications) });
+  const found = [...ofCredentials, ...ofSettings, ...unreported, ...stuck];
   const mayRun = running.state !== "stopped";
+  // The commands of `ofSettings` upgrade Signalman, so the edits that an upgrade needs come before them.
   return [
-    ...causes,
-    ...checkNotifications({ ...context, objects: fleet.notifications, mayRun, isComplete, found: [...causes, ...stuck] }),
+    ...ofCredentials,
+    ...checkNotifications({ ...context, objects: fleet.notifications, mayRun, isComplete, found }),
+    ...ofSettings,
+    ...unreported,
     ...stuck,
     ...(hasRules && hasRead(fleet, verdictKinds) ? checkPagingCoverage(survey, context) : []),
+  ];
+}
+
+function isShownUse({ gitRepo, shownBy }: PreflightRuleUse, { isShown }: FleetSurvey): boolean {
+  if (gitRepo !== null) return isShown(gitRepo.namespace);
+  return shownBy.some((it) => it.namespace === "" || isShown(it.namespace));
+}
+
+/** The findings that a change of the Helm values or of the manifests fixes. */
+async function checkSettings(
+  uses: readonly PreflightRuleUse[],
+  given: InstallContext & { readonly install: Install; readonly hiddenUses: readonly PreflightRuleUse[] },
+): Promise<readonly DoctorFinding[]> {
+  const { reader, install, fleet } = given;
+  const context = { ...given, plan: await readUpgradePlan(reader, install) };
+  const beforeUpgrade = [
+    ...(await checkEgress(uses, context)),
+    ...(await checkSecretAccess(uses, context)),
+    ...(hasRead(fleet, ruleKinds) ? checkDefaultNotification(fleet.notifications, context) : []),
+  ];
+  return [
+    ...addUpgradeCommands(beforeUpgrade, context),
+    ...(await checkMonitoring(context)),
+    ...checkIneffectiveSettings(context),
   ];
 }
 

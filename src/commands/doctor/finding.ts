@@ -1,20 +1,23 @@
 import type { ShellCommand } from "../../core/text/shell-command.ts";
 
 /**
- * - error: a message cannot be delivered.
+ * - error: a message cannot be delivered, now or after an upgrade to this version, or that upgrade needs a decision.
  * - warning: it is delivered, but probably not as the user wants.
- * - notChecked: the user lacks the permission for the check.
+ * - notChecked: the user lacks the permission for the check, or a host name does not resolve.
  */
 export const findingSeverities = ["error", "warning", "notChecked"] as const;
 
 /** The codes that only `doctor` has. It also uses those of Notifications. All are stable; docs/reference/doctor.md explains these. */
 export const doctorCodes = [
   "CheckinInterval",
+  "DefaultNotification",
+  "IneffectiveSetting",
   "InstallNotChosen",
   "MissingPermission",
   "NoPager",
   "NoShard",
   "NotChecked",
+  "NotMonitored",
   "NotRunning",
   "PodsFail",
   "ProductionByDefault",

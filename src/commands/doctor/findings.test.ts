@@ -1,7 +1,5 @@
 import { readFile } from "node:fs/promises";
 import { describe, expect, test } from "vitest";
-import { parse } from "yaml";
-import { kinds } from "../../../simulator/world/kubernetes-kind.ts";
 import {
   type DoctorStage,
   addUsualFleet,
@@ -273,10 +271,7 @@ test("reports that are stuck are one finding, in place of the condition", async 
 test("an invalid edit is shown with the generation in effect, also before its status is written", async () => {
   const stage = await withInstall(await start());
   stage.notification("fleet-default/a", hook.replace("name: hook", "name: hook, when: prodution"));
-  const identity = { namespace: "fleet-default", name: "a" };
-  const uid = stage.objects.find(kinds.notification, identity)?.metadata.uid;
-  const patch = { status: { lastValid: { uid, generation: 7, spec: JSON.stringify(parse(hook)) } } };
-  stage.objects.patch(kinds.notification, { ...identity, patch }, { nowMs: 0, subresource: "status" });
+  stage.lastValid("fleet-default/a", hook);
   const message = expect.stringMatching(/Generation 7 stays in effect.*"prodution"/);
   expect(await stage.findings()).toMatchObject({ exitCode: 1, findings: [{ code: "ConditionUnknownField", message }] });
 });

@@ -28,7 +28,8 @@ interface FormatOptions {
 /** The findings come first, then the fleet, and then one line with the result. A command is never wrapped. */
 export function formatDoctorReport(report: DoctorReport, options: FormatOptions): string {
   const { width } = options;
-  const byCode = Map.groupBy(report.findings, (it) => `${it.severity} ${it.code}`);
+  // Errors are never truncated or reordered, because their commands must all be run, in this order.
+  const byCode = Map.groupBy(report.findings, (it, index) => (it.severity === "error" ? index : `${it.severity} ${it.code}`));
   const paragraphs = [
     formatHeadlines(report)
       .map((it) => formatLine(it, width))
@@ -160,7 +161,7 @@ function formatResult({ findings, signalman }: DoctorReport): string {
     (it) => findings.filter(({ severity }) => severity === it).length,
   );
   const counts = `${formatNounCount(errors, "error")}, ${formatNounCount(warnings, "warning")}${unchecked === 0 ? "" : `, ${unchecked} not checked`}.`;
-  if (errors > 0) return `${counts} Some notifications cannot be delivered.`;
+  if (errors > 0) return `${counts} Fix the errors in the order shown.`;
   if (unchecked > 0) return `${counts} The result is incomplete.`;
   if (signalman.state === "notInstalled") return `${counts} Ready to install.`;
   return `${counts} Nothing in the cluster blocks notifications. Receivers were not tested.`;

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { patchMetadata } from "../../../test/support/samples/broken-installs.ts";
-import { type DoctorStage, addUsualFleet, useDoctorStage, withInstall } from "../../../test/support/samples/doctor-stage.ts";
+import { type DoctorStage, useDoctorStage, withInstall } from "../../../test/support/samples/doctor-stage.ts";
 
 const start = useDoctorStage();
 
@@ -40,14 +40,4 @@ test("the error of a policy that rejects the Pods is quoted", async () => {
   stage.lease("", 600_000);
   const message = expect.stringMatching(/rejects its Pod: denied request: a Pod needs the label team\. .*podLabels/) as string;
   expect(await findFirst(stage)).toMatchObject({ code: "NotRunning", message });
-});
-
-test.each([
-  ["the chart's defaults", [], "--set recommended=byApp --set clusterNotification.enabled=true"],
-  ["settings that it must keep", ["--require-secret-label"], "--wait --set clusterNotification.enabled=true"],
-])("an install without a Notification and with %s", async (_, args, ending) => {
-  const stage = addUsualFleet(await start());
-  await stage.install({ args });
-  stage.remove("ClusterNotification", "/deployments");
-  expect((await findFirst(stage))?.commands).toEqual([expect.stringContaining(ending)]);
 });

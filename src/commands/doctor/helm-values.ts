@@ -16,7 +16,7 @@ export interface NeededValues {
 }
 
 /**
- * The values that these GitRepos need in addition to the recommended settings. `checkinIntervalMs` is Fleet's, if it is known.
+ * The values that these GitRepos need in addition to the chart's defaults. `checkinIntervalMs` is Fleet's, if it is known.
  */
 export async function readNeededValues(
   reader: UserReader,

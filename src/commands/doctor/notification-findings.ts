@@ -1,6 +1,7 @@
 import { createProblemFinder } from "../../core/active-rules/notification-report.ts";
 import { resolveGitRepoRules } from "../../core/active-rules/notifications.ts";
 import { type RawObject, toArray, toName, toNumber, toObject } from "../../core/fleet/raw-value.ts";
+import { getFamilyName } from "../../core/notification/resolving/chains.ts";
 import { formatNotificationName } from "../../core/notification/resolving/context-conflicts.ts";
 import type { NotificationIdentity } from "../../core/notification/rule.ts";
 import type { Problem } from "../../core/notification/rule.ts";
@@ -9,7 +10,7 @@ import { describeFallback } from "../../core/notification/resolving/spec-in-effe
 import { createUnmatchedFinder } from "../../core/active-rules/preflight/unmatched.ts";
 import type { CoreState } from "../../core/state/core-state.ts";
 import { type TrackedNotification, getNotificationKey } from "../../core/state/notification-set.ts";
-import { getHelmRelease } from "../../kubernetes/install/read-install.ts";
+import { type Install, getHelmRelease } from "../../kubernetes/install/read-install.ts";
 import { redactSecrets } from "../../secrets/redact-secrets.ts";
 import { type DoctorFinding, createNotCheckedFinding } from "./finding.ts";
 import type { RemedyBuilder, DoctorRemedy } from "./remedies.ts";
@@ -18,6 +19,8 @@ import type { FleetSurvey } from "./survey.ts";
 interface CheckContext {
   readonly survey: FleetSurvey;
   readonly remedies: RemedyBuilder;
+  /** Without it, the grants are not known. */
+  readonly install: Install | null;
   /** The raw objects, with their statuses. */
   readonly objects: readonly RawObject[];
   /** True if Signalman may be running, so that a status may be up to date. */
@@ -27,6 +30,8 @@ interface CheckContext {
   /** The findings of other checks. A condition that reports the same problem is omitted. */
   readonly found: readonly DoctorFinding[];
 }
+
+const withheldCode = "SecretNotInherited";
 
 /** What is wrong with a Notification, before its name and a remedy are added. */
 interface Diagnosis {
@@ -39,7 +44,7 @@ interface Diagnosis {
 
 /**
  * The problems of each shown Notification. Uses the conditions in its status if they are current, and otherwise runs the core's
- * checks.
+ * checks. The core's errors count in either case, because an earlier version may have written the conditions.
  */
 export function checkNotifications({
   survey,
@@ -47,6 +52,7 @@ export function checkNotifications({
   objects,
   mayRun,
   isComplete,
+  install,
   found,
 }: CheckContext): readonly DoctorFinding[] {
   const { state, isShown } = survey;
@@ -67,17 +73,26 @@ export function checkNotifications({
           "read all the objects that it depends on",
         ),
       ];
-    const diagnoses = isCurrent ? readDiagnoses(status) : diagnoseLocally(known);
+    const local = !isCurrent || (isComplete && install !== null) ? diagnoseLocally(known) : [];
+    const diagnoses = isCurrent ? addErrors(readDiagnoses(status), local) : local;
     // A message that keeps being retried is the same problem as a stuck one.
     const isExplained = ({ code }: Diagnosis) => explained.has(`${code === "Retrying" ? "HeldBack" : code} ${key}`);
     return diagnoses
       .filter((it) => !isExplained(it))
       .map(({ verb, message, ...it }) => {
-        const remedy = buildRemedy(verb, object, remedies);
+        const remedy =
+          it.code === withheldCode ? buildOverridableRemedy(known, { byKey, remedies }) : buildRemedy(verb, object, remedies);
         const text = truncateLines(redactSecrets(message));
         return { ...it, ...remedy, message: `${formatNotificationName(identity)}: ${text}${remedy.message}` };
       });
   });
+}
+
+/** The core's errors replace those of the Ready condition. A warning in the condition is kept. */
+function addErrors(ofStatus: readonly Diagnosis[], local: readonly Diagnosis[]): readonly Diagnosis[] {
+  const errors = local.filter((it) => it.severity === "error");
+  if (errors.length === 0) return ofStatus;
+  return [...errors, ...ofStatus.filter((it) => it.severity !== "error" || it.verb !== "edit")];
 }
 
 /** Resolving a GitRepo's rules records their conflicts in the state, where `createProblemFinder` reads them. */
@@ -85,7 +100,7 @@ function detectRuleConflicts(state: CoreState): void {
   for (const gitRepo of state.inventory.gitRepos()) resolveGitRepoRules(state, gitRepo);
 }
 
-/** Returns a function that runs the core's checks on a Notification. It gives at most one error and one warning. */
+/** Returns a function that runs the core's checks on a Notification. */
 function createLocalDiagnoser(state: CoreState): (known: TrackedNotification) => readonly Diagnosis[] {
   const findProblems = createProblemFinder(state);
   const findUnmatched = createUnmatchedFinder(state);
@@ -93,7 +108,13 @@ function createLocalDiagnoser(state: CoreState): (known: TrackedNotification) =>
     const unmatched = known.notification === null ? [] : findUnmatched(known.notification);
     const { problems, warnings } = findProblems({ known, unmatched });
     const fallback = known.problems.length > 0 ? `${describeFallback(known.lastValid?.generation)} ` : "";
-    return [...mergeProblems("error", problems, fallback), ...mergeProblems("warning", warnings)];
+    // Each of these names the fields that the platform team must open, so none may be cut off.
+    const { withheld = [], others = [] } = Object.groupBy(problems, (it) => (it.code === withheldCode ? "withheld" : "others"));
+    return [
+      ...mergeProblems("error", others, fallback),
+      ...withheld.flatMap((it) => mergeProblems("error", [it])),
+      ...mergeProblems("warning", warnings),
+    ];
   };
 }
 
@@ -117,6 +138,18 @@ function buildRemedy(verb: Diagnosis["verb"], object: RawObject, remedies: Remed
     return { message: " It is deployed by Fleet, so change its manifest or its Helm values in git.", commands: [] };
   const command = remedies.helm("get", "values", manager.release, { "--namespace": manager.namespace || undefined });
   return { message: " It is managed by Helm, so change the release values. To view them, run:", commands: [command] };
+}
+
+/** The list `overridable` is in the ClusterNotification, and not in the override that has the problem. */
+function buildOverridableRemedy(
+  { identity, notification }: TrackedNotification,
+  { byKey, remedies }: { byKey: ReadonlyMap<string, RawObject>; remedies: RemedyBuilder },
+): DoctorRemedy {
+  const name = notification === null ? identity.name : getFamilyName(notification);
+  const object = byKey.get(getNotificationKey({ kind: "ClusterNotification", namespace: "", name }));
+  if (object === undefined) return { message: "", commands: [] };
+  const { message, commands } = buildRemedy("edit", object, remedies);
+  return { message: ` That list is in the ClusterNotification ${name}.${message}`, commands };
 }
 
 /** The keys of the Notifications whose conditions show that a git host denies access. An outage has a different reason. */

@@ -140,6 +140,8 @@ describe("it prints no value that the chart or run rejects", () => {
     const metadata = { namespace: "billing", name: "signalman-secrets", labels: { "app.kubernetes.io/name": "signalman" } };
     stage.put({ kind: "RoleBinding", metadata, subjects: [{ kind: "ServiceAccount", name: "signalman", namespace: "billing" }] });
     stage.notification("fleet-local/hook", hookWith("hook"));
-    expect((await stage.findings()).findings[0]?.commands[0]).toContain('secrets.namespaces=["fleet-default","fleet-local"]');
+    expect((await stage.findings()).findings.flatMap((it) => it.commands).join()).toContain(
+      'secrets.namespaces=["fleet-default","fleet-local"]',
+    );
   });
 });

@@ -50,7 +50,7 @@ export class RemedyBuilder {
   }
 
   /**
-   * Installs the chart with the recommended settings. A release may already exist, and then keeps its values.
+   * Installs the chart. A release may already exist, and then keeps its values.
    * `message` is the start of a sentence, such as "To install Signalman".
    */
   install(message: string, namespace: string, values: HelmValues): DoctorRemedy {
@@ -62,7 +62,7 @@ export class RemedyBuilder {
       this.#chart,
       { "--namespace": namespace, "--create-namespace": true, "--reset-then-reuse-values": true, "--wait": true },
       { "--set": needsImage ? { prefix: "image.repository=", variable: "IMAGE" } : undefined },
-      ...toHelmOptions({ recommended: "byApp", ...values }),
+      ...toHelmOptions(values),
     );
     return {
       message: `${message}, ${needsImage ? "set IMAGE to your image repository and " : ""}run:`,

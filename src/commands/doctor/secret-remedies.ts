@@ -1,11 +1,13 @@
 import { formatNameList } from "../../core/message/sentences/names.ts";
 import { type ShellCommand, pipeCommands } from "../../core/text/shell-command.ts";
 import type { SecretProblem } from "../../secrets/secret-missing-error.ts";
-import { buildSecretLabelArgs } from "../../secrets/secret-policy.ts";
+import { buildSecretLabelArgs, secretLabel } from "../../secrets/secret-policy.ts";
 import type { RemedyBuilder } from "./remedies.ts";
+import type { SecretOwner } from "./secret-owners.ts";
 
 export interface DoctorSecretProblem {
-  readonly kind: SecretProblem | "unusable" | "fleetCredential";
+  readonly kind: SecretProblem | "unusable";
+  readonly owner: SecretOwner;
   /** The keys that need a value. */
   readonly keys: readonly string[];
   /** See `UnusableSecretError.why`. */
@@ -15,11 +17,15 @@ export interface DoctorSecretProblem {
 /** `found` is the start of a sentence, and `remedy` is a whole sentence. */
 export function buildSecretRemedy(
   secret: { readonly namespace: string; readonly name: string },
-  { kind, keys, why }: DoctorSecretProblem,
+  { kind, owner, keys, why }: DoctorSecretProblem,
   remedies: RemedyBuilder,
 ): { readonly found: string; readonly remedy: string; readonly commands: readonly ShellCommand[] } {
   const { namespace, name } = secret;
   const subject = `The Secret ${namespace}/${name}`;
+  const dedicated = { remedy: "Do not label or change it. Use a dedicated Secret for this destination.", commands: [] };
+  if (owner === "fleet") return { found: `${subject} contains the credentials of a GitRepo or HelmOp`, ...dedicated };
+  const reserved = { found: `${subject} contains the credentials or values of a cluster`, ...dedicated };
+  if (owner === "cluster") return reserved;
   const label = remedies.kubectl(...buildSecretLabelArgs(secret));
   const literals = keys.map((it) => ({ "--from-literal": { prefix: `${it}=`, variable: toVariableName(name, it) } }));
   const create = ["create", "secret", "generic", name, { "--namespace": namespace }, ...literals];
@@ -42,20 +48,23 @@ export function buildSecretRemedy(
         remedy: storeInstruction,
         commands: [patch],
       };
-    case "unlabelled":
+    case "unlabelled": {
+      const found = `${subject} does not have the label that this version of Signalman requires`;
+      if (owner === "unknown") return { found, remedy: unknownOwnerRemedy, commands: [] };
       return {
-        found: `${subject} does not have the label that allows Signalman to use it`,
-        remedy: "If Signalman should use it, run:",
+        found,
+        remedy: "The label lets anyone who can edit a Notification in that namespace read it. If it is meant for Signalman, run:",
         commands: [label],
       };
+    }
     default:
-      return {
-        found: `${subject} contains ${kind === "fleetCredential" ? "the credentials of a GitRepo or HelmOp" : "the credentials or values of a cluster"}`,
-        remedy: "Use a dedicated Secret for this destination.",
-        commands: [],
-      };
+      return reserved;
   }
 }
+
+const unknownOwnerRemedy =
+  "You do not have permission to list the Fleet objects that could use it. " +
+  `Add the label ${secretLabel}=true only if it contains no credentials of a cluster, a GitRepo or a HelmOp.`;
 
 /**
  * `slack` and `url` give SECRET_SLACK_URL. The Secret's name keeps one Secret's value from being reused for the next. The prefix

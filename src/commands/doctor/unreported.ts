@@ -8,9 +8,10 @@ import type { CoreState } from "../../core/state/core-state.ts";
 import { getNotificationKey } from "../../core/state/notification-set.ts";
 import type { Install } from "../../kubernetes/install/read-install.ts";
 import { resolveInstallPath } from "../distribution.ts";
+import { defaultNotificationFile } from "./default-notification.ts";
 import { type DoctorFinding, formatNounCount } from "./finding.ts";
 import { buildGrants } from "./grants.ts";
-import { type NeededValues, isShardName } from "./helm-values.ts";
+import { isShardName } from "./helm-values.ts";
 import type { RemedyBuilder } from "./remedies.ts";
 import { type FleetSurvey, getGitRepoFullName } from "./survey.ts";
 
@@ -18,7 +19,6 @@ interface CheckContext {
   readonly survey: FleetSurvey;
   readonly remedies: RemedyBuilder;
   readonly install: Install | null;
-  readonly helmValues: readonly NeededValues[];
 }
 
 /** The GitRepos that nothing reports, in one finding for each reason. A history does not count, because it notifies nobody. */
@@ -66,15 +66,13 @@ function createUnreportedFinding(message: string, commands: DoctorFinding["comma
   return { severity: "warning", code: "Unreported", message, commands };
 }
 
-function reportNoNotifications({ install, remedies, helmValues }: CheckContext): DoctorFinding {
-  const message = "There are no Notifications, so nothing is reported. Create one for statuses and comments.";
-  // No Notification can depend on the chart's old defaults, so it is safe to switch to the recommended ones.
-  const secrets = helmValues.find((it) => "secrets.namespaces" in it.values);
-  const recommended = install?.settings.requireSecretLabel ? {} : { recommended: "byApp", ...secrets?.values };
-  const manifest = resolveInstallPath("overlays/recommended/cluster-notification.yaml");
+function reportNoNotifications({ install, remedies }: CheckContext): DoctorFinding {
+  const message =
+    "There are no Notifications, so nothing is reported. Create the default ClusterNotification, which posts statuses and comments.";
+  const manifest = resolveInstallPath(defaultNotificationFile);
   const remedy =
     install !== null && install.release !== ""
-      ? remedies.upgrade(install, { message, values: { ...recommended, "clusterNotification.enabled": true } })
+      ? remedies.upgrade(install, { message, values: { "clusterNotification.enabled": true } })
       : { message, commands: [remedies.kubectl("apply", { "--filename": manifest })] };
   return { severity: "error", code: "Unreported", ...remedy };
 }

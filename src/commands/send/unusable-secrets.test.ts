@@ -11,10 +11,10 @@ const file = `{ apiVersion: signalman.dev/v1alpha1, kind: Notification, metadata
   { name: chat, webhook: { urlSecretRef: { name: chat, key: url } } }] } }`;
 
 /** Sends a test message that is delivered, and returns what `send` prints after that. */
-async function afterDelivery(stage: DoctorStage, namespace: string, { isLabelled = true, output = "text" } = {}) {
+async function afterDelivery(stage: DoctorStage, namespace: string, { output = "text" } = {}) {
   const receiver = await startWebhookReceiver(createReceiverWorld({ now: () => 0 }));
   onTestFinished(() => receiver.close());
-  stage.secret(`${namespace}/chat`, { url: receiver.url }, { isLabelled });
+  stage.secret(`${namespace}/chat`, { url: receiver.url });
   const args = ["-", "--event=GitRepoReady", "-n", namespace, "-o", output, "--allow-egress=127.0.0.0/8"];
   const { exitCode, stdout, stderr } = await runCommand(sendCommand, args, file, { KUBECONFIG: stage.kubeconfig });
   const [result, ...rest] = stderr.split("\n");
@@ -24,7 +24,7 @@ async function afterDelivery(stage: DoctorStage, namespace: string, { isLabelled
 
 test("there is no warning before the install, or if the install can use the Secret", async () => {
   const stage = await start();
-  expect((await afterDelivery(stage, "fleet-local", { isLabelled: false })).said).toBe("");
+  expect((await afterDelivery(stage, "fleet-local")).said).toBe("");
   await stage.install();
   expect((await afterDelivery(stage, "fleet-default")).said).toBe("");
 });
@@ -41,21 +41,12 @@ test("a Secret in a namespace that the install may not read is a warning, with t
   expect(JSON.parse(stdout)).toMatchObject({ outcome: "delivered", warnings: [expect.stringContaining("secrets.namespaces")] });
 });
 
-test("a Secret without the label is a warning only if the install requires the label", async () => {
+test("a Secret without the label is rejected, also before the install", async () => {
   const stage = await start();
-  await stage.install();
-  expect((await afterDelivery(stage, "fleet-default", { isLabelled: false })).said).toContain("kubectl label secret chat");
-  await stage.install({ args: [] });
-  expect((await afterDelivery(stage, "fleet-default", { isLabelled: false })).said).toBe("");
-});
-
-test("a GitRepo's credentials get no command that labels them", async () => {
-  const stage = await start();
-  await stage.install();
-  stage.put({ kind: "GitRepo", metadata: { namespace: "fleet-default", name: "shop" }, spec: { clientSecretName: "chat" } });
-  const { said } = await afterDelivery(stage, "fleet-default", { isLabelled: false });
-  expect(said).toContain("contains the credentials of a GitRepo");
-  expect(said).not.toContain("kubectl");
+  stage.secret("fleet-default/chat", { url: "http://127.0.0.1:9/" }, { isLabelled: false });
+  const args = ["-", "--event=GitRepoReady", "-n", "fleet-default"];
+  const { exitCode, stderr } = await runCommand(sendCommand, args, file, { KUBECONFIG: stage.kubeconfig });
+  expect([exitCode, stderr]).toEqual([1, expect.stringMatching(/Never label .* kubectl label secret chat .*SecretMissing/)]);
 });
 
 test("an install that a tenant could have faked gets no command", async () => {

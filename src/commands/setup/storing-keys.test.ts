@@ -27,7 +27,7 @@ test("Ctrl-C while GitHub returns the App is too late: the App exists, and its k
     Signalman acme is registered (https://github.com/apps/signalman), and its keys are in Secret signalman/signalman-github-app. Next steps:
       1. Install it on the repositories that your GitRepos use: https://github.com/apps/signalman/installations/new
       2. If Signalman is not installed yet, set IMAGE to your image repository and run:
-         helm upgrade --install signalman deploy/chart --namespace signalman --create-namespace --reset-then-reuse-values --wait --set image.repository="\${IMAGE:?}" --set recommended=byApp
+         helm upgrade --install signalman deploy/chart --namespace signalman --create-namespace --reset-then-reuse-values --wait --set image.repository="\${IMAGE:?}"
     If Signalman is already running in namespace signalman, it loads the keys automatically within two minutes.
     "
   `);

@@ -15,30 +15,31 @@ export interface ServiceAccountName {
 export class AccountPermissions {
   readonly #reader: UserReader;
   readonly #account: ServiceAccountName;
-  /** By namespace; "" has the rules for all namespaces. */
-  readonly #rules = new Map<string, Promise<OrForbidden<readonly RawObject[]>>>();
+  /** By namespace; "" has the roles for all namespaces. */
+  readonly #roles = new Map<string, Promise<OrForbidden<readonly RawObject[]>>>();
 
   constructor(reader: UserReader, account: ServiceAccountName) {
     this.#reader = reader;
     this.#account = account;
   }
 
-  /** Returns `forbidden` if the user may not read the roles that could allow it. */
-  async allows(permission: Permission): Promise<OrForbidden<boolean>> {
+  /** Returns `forbidden` if the user may not read the roles that could allow it. The role `without` is not counted. */
+  async allows(permission: Permission, { without }: { without?: RawObject } = {}): Promise<OrForbidden<boolean>> {
+    const ignoredUid = without && getUid(without);
     let hasUnreadRoles = false;
     // A cluster with Rancher has very many ClusterRoleBindings, so they are read only if no RoleBinding grants the permission.
     for (const namespace of new Set([permission.namespace, ""])) {
-      const rules = await this.#getRules(namespace);
-      if (rules === forbidden) hasUnreadRoles = true;
-      else if (rules.some((it) => isAllowedBy(it, permission))) return true;
+      const roles = await this.#getRoles(namespace);
+      if (roles === forbidden) hasUnreadRoles = true;
+      else if (roles.some((it) => getUid(it) !== ignoredUid && isAllowedByRole(it, permission))) return true;
     }
     return hasUnreadRoles ? forbidden : false;
   }
 
-  #getRules(namespace: string): Promise<OrForbidden<readonly RawObject[]>> {
-    const rules = this.#rules.get(namespace) ?? this.#read(namespace);
-    this.#rules.set(namespace, rules);
-    return rules;
+  #getRoles(namespace: string): Promise<OrForbidden<readonly RawObject[]>> {
+    const roles = this.#roles.get(namespace) ?? this.#read(namespace);
+    this.#roles.set(namespace, roles);
+    return roles;
   }
 
   async #read(namespace: string): Promise<OrForbidden<readonly RawObject[]>> {
@@ -58,7 +59,7 @@ export class AccountPermissions {
       }),
     );
     if (roles.includes(forbidden)) return forbidden;
-    return roles.flatMap((it) => toArray(toObject(it)["rules"]).map(toObject));
+    return roles.map(toObject);
   }
 }
 
@@ -69,7 +70,15 @@ function isSubject({ kind, name, namespace }: RawObject, account: ServiceAccount
   return ["system:authenticated", "system:serviceaccounts", `system:serviceaccounts:${account.namespace}`].includes(String(name));
 }
 
-function isAllowedBy(rule: RawObject, { verb, resource, name }: Permission): boolean {
+function getUid({ metadata }: RawObject): string {
+  return toName(toObject(metadata)["uid"]);
+}
+
+function isAllowedByRole({ rules }: RawObject, permission: Permission): boolean {
+  return toArray(rules).some((it) => isAllowedByRule(toObject(it), permission));
+}
+
+function isAllowedByRule(rule: RawObject, { verb, resource, name }: Permission): boolean {
   const has = (field: string, value: string) => toArray(rule[field]).some((it) => it === value || it === "*");
   const names = toArray(rule["resourceNames"]);
   const hasObject = names.length === 0 || names.includes(name);

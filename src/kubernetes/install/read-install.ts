@@ -31,13 +31,23 @@ export interface Install {
   readonly isFromGit: boolean;
   /** True if the release belongs to another chart, which includes Signalman's. */
   readonly isSubchart: boolean;
+  /** False for 0.6.0 and earlier, whose defaults allowed all Secrets and had no ClusterNotification. */
+  readonly hasSafeDefaults: boolean;
   /** True if Helm has used server-side apply on it, which Helm 3 cannot. */
   readonly isByHelm4: boolean;
   readonly serviceAccount: string;
   readonly shards: readonly InstalledShard[];
-  readonly settings: Pick<Settings, "name" | "requireSecretLabel" | "appMetrics" | "repositoryPolicy" | "agentCheckinIntervalMs">;
+  readonly settings: Pick<
+    Settings,
+    "name" | "appMetrics" | "repositoryPolicy" | "agentCheckinIntervalMs" | "strictEgress" | "allowEgress"
+  >;
   /** Signalman's own account on GitHub. `secretName` is "" if the Pods expect no Secret. */
-  readonly gitHub: OrForbidden<{ readonly urls: HostUrls; readonly hasCredentials: boolean; readonly secretName: string }>;
+  readonly gitHub: OrForbidden<{
+    readonly urls: HostUrls;
+    readonly hasCredentials: boolean;
+    readonly secretName: string;
+    readonly lacksWebhookSecret: boolean;
+  }>;
   readonly permissions: AccountPermissions;
 }
 
@@ -67,19 +77,22 @@ function buildInstall(reader: UserReader, watchers: readonly Awaited<ReturnType<
   const { object, namespace, settings, isComplete } = main;
   const serviceAccount = toName(getPodSpec(object)["serviceAccountName"]) || "default";
   const [source] = toArray(getMainContainer(object)["envFrom"]);
-  const { name, requireSecretLabel, appMetrics, repositoryPolicy, agentCheckinIntervalMs, appId, gitHubToken } = settings;
+  const { name, appMetrics, repositoryPolicy, agentCheckinIntervalMs, appId, gitHubToken } = settings;
+  const { strictEgress, allowEgress } = settings;
   const secretName = toName(toObject(toObject(source)["secretRef"])["name"]);
+  const lacksWebhookSecret = settings.app && appId !== 0 && settings.webhookSecret === "";
   const { annotations, managedFields } = toObject(object["metadata"]);
   return {
     ...getHelmRelease(object),
     isSubchart: "signalman.dev/subchart" in toObject(annotations),
+    hasSafeDefaults: "signalman.dev/safe-defaults" in toObject(annotations),
     isByHelm4: toArray(managedFields).some((it) => toObject(it)["manager"] === "helm" && toObject(it)["operation"] === "Apply"),
     namespace,
     serviceAccount,
     shards: watchers.map((it) => toInstalledShard(it.object, it.settings.shardId)),
-    settings: { name, requireSecretLabel, appMetrics, repositoryPolicy, agentCheckinIntervalMs },
+    settings: { name, appMetrics, repositoryPolicy, agentCheckinIntervalMs, strictEgress, allowEgress },
     gitHub: isComplete
-      ? { urls: getOwnGitHubUrls(settings), hasCredentials: appId !== 0 || gitHubToken !== "", secretName }
+      ? { urls: getOwnGitHubUrls(settings), hasCredentials: appId !== 0 || gitHubToken !== "", secretName, lacksWebhookSecret }
       : forbidden,
     permissions: new AccountPermissions(reader, { namespace, name: serviceAccount }),
   };

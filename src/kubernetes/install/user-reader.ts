@@ -8,6 +8,11 @@ import { type KubernetesAddress, type KubernetesResource, toResourcePath } from 
 export const forbidden = "forbidden";
 export type OrForbidden<Value> = Value | typeof forbidden;
 
+/** Only for a caller that reports the missing permission, or that does not depend on the list. */
+export function orEmpty(objects: OrForbidden<readonly RawObject[]>): readonly RawObject[] {
+  return objects === forbidden ? [] : objects;
+}
+
 interface ListFilter {
   readonly namespace?: string;
   readonly labelSelector?: string;

@@ -77,10 +77,23 @@ async function breakEverything(stage: DoctorStage, isByHelm: boolean): Promise<v
   stage.remove("ClusterRoleBinding", "/signalman");
 }
 
+async function relyOnOldDefaults(stage: DoctorStage, isByHelm: boolean): Promise<void> {
+  await stage.installOldDefault({ isByHelm, args: ["--app-metrics"] });
+  stage.gitRepo("team-a/billing", "https://github.com/billing-team/billing");
+  stage.notification("team-a/hook", hookWith("plain").replace("example.com", "bot.team-a.svc"));
+  stage.secret("team-a/plain", { token: "t" }, { isLabelled: false });
+  const labels = { "app.kubernetes.io/name": "signalman" };
+  stage.put({ kind: "PodMonitor", metadata: { namespace: "signalman", name: "signalman", labels } });
+  const spec = { podMonitorSelector: { matchLabels: { "example.com/team": "7" } }, podMonitorNamespaceSelector: {} };
+  stage.put({ kind: "Prometheus", metadata: { namespace: "monitoring", name: "main" }, spec });
+}
+
 /** Clusters in which `doctor` prints commands. Together they have each kind of command. */
 export const brokenInstalls: Readonly<Record<string, (stage: DoctorStage) => Promise<void>>> = {
   "a Helm install with many faults": (stage) => breakEverything(stage, true),
   "an install from manifests with many faults": (stage) => breakEverything(stage, false),
+  "a Helm install before an upgrade": (stage) => relyOnOldDefaults(stage, true),
+  "an install from manifests before an upgrade": (stage) => relyOnOldDefaults(stage, false),
   "a crashing install without a GitHub App": async (stage) => {
     await stage.install({ env: { GHE_HOST: "github.example.com" } });
     stage.gitRepo("fleet-default/shop", "https://github.example.com/acme/shop");

@@ -1,14 +1,16 @@
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { gzipSync } from "node:zlib";
 import { afterEach, beforeEach } from "vitest";
 import { parse, parseAllDocuments } from "yaml";
 import { type Stage, bundle, bundleDeployment, cluster, gitRepo, shaOf } from "../../../bench/rollout-objects.ts";
 import { type KubernetesApi, startKubernetesApi } from "../../../simulator/faces/kubernetes-api.ts";
 import { type KubernetesKind, allKinds, kinds } from "../../../simulator/world/kubernetes-kind.ts";
 import { KubernetesObjects } from "../../../simulator/world/kubernetes-objects.ts";
-import { doctorCommand } from "../../../src/commands/doctor.ts";
+import { createDoctorCommand } from "../../../src/commands/doctor.ts";
 import type { DoctorFinding } from "../../../src/commands/doctor/finding.ts";
+import type { DnsResolver } from "../../../src/http/resolve.ts";
 import { type Ran, runCommand } from "../../repository/docs/run-command.ts";
 import { readmeInstall } from "./readme-install.ts";
 
@@ -18,17 +20,23 @@ type Written = {
 } & Record<string, unknown>;
 
 const rbac = "rbac.authorization.k8s.io";
+const monitoring = "monitoring.coreos.com";
 const builtIn = (group: string, kind: string, namespaced = true): KubernetesKind => ({
   ...kinds.secret,
   group,
+  version: group === "fleet.cattle.io" ? "v1alpha1" : "v1",
   kind,
   plural: `${kind.toLowerCase()}s`,
   namespaced,
 });
 /** No controller acts on these here. test/node/doctor.test.ts has the real ones. */
 const installKinds = [
-  ...["ConfigMap", "Pod"].map((it) => builtIn("", it)),
+  ...["ConfigMap", "Pod", "Service"].map((it) => builtIn("", it)),
   builtIn("apps", "Deployment"),
+  builtIn("fleet.cattle.io", "GitRepoRestriction"),
+  { ...builtIn("fleet.cattle.io", "Policy"), plural: "policies" },
+  ...["PrometheusRule", "PodMonitor", "ThanosRuler"].map((it) => builtIn(monitoring, it)),
+  { ...builtIn(monitoring, "Prometheus"), plural: "prometheuses" },
   ...["Role", "RoleBinding"].flatMap((it) => [builtIn(rbac, it), builtIn(rbac, `Cluster${it}`, false)]),
 ];
 
@@ -37,6 +45,7 @@ export interface Installing {
   readonly env?: Readonly<Record<string, string>>;
   readonly replicas?: number;
   readonly isByHelm?: boolean;
+  readonly receivesWebhooks?: boolean;
 }
 
 /** A simulated cluster with Fleet's objects, and perhaps with an install. */
@@ -44,6 +53,9 @@ export class DoctorStage {
   readonly objects: KubernetesObjects;
   api!: KubernetesApi;
   kubeconfig = "";
+  /** The names that resolve on the user's machine. No test asks a real DNS server. */
+  readonly addresses = new Map([["example.com", "93.184.215.14"]]);
+  readonly lookups: string[] = [];
 
   constructor(lacksGroup?: string) {
     this.objects = new KubernetesObjects({
@@ -113,21 +125,53 @@ export class DoctorStage {
     this.put({ kind, metadata: { name, ...(namespace && { namespace }) }, spec: written, status });
   }
 
+  /** Stores the spec that stays in effect while the Notification's own is invalid. */
+  lastValid(fullName: string, spec: string): void {
+    const [namespace = "", name = ""] = fullName.split("/");
+    const uid = this.objects.find(kinds.notification, { namespace, name })?.metadata.uid;
+    const patch = { status: { lastValid: { uid, generation: 7, spec: JSON.stringify(parse(spec)) } } };
+    this.objects.patch(kinds.notification, { namespace, name, patch }, { nowMs: 0, subresource: "status" });
+  }
+
   /** The objects of the README's install while it is running. They come from the plain manifests. */
-  async install({ args = ["--require-secret-label"], env = {}, replicas = 2, isByHelm = true }: Installing = {}): Promise<void> {
+  async install(installing: Installing = {}): Promise<void> {
+    const { args = [], env = {}, replicas = 2, isByHelm = true, receivesWebhooks = false } = installing;
     const texts = await Promise.all(["signalman", "secrets-one-namespace"].map((it) => readFile(`deploy/${it}.yaml`, "utf8")));
     const all = texts.flatMap((it) => parseAllDocuments(it)).map((it) => it.toJS() as Written);
     for (const it of all.filter(({ kind }) => kind.includes("Role"))) this.put(it);
     const deployment = all.find((it) => it.kind === "Deployment") as Written & { spec: DeploymentSpec };
     const [container] = deployment.spec.template.spec.containers;
-    container.args.push(...args);
+    container.args = receivesWebhooks ? ["run", ...args] : ["run", "--no-app", ...args];
     container.env.push(...Object.entries(env).map(([name, value]) => ({ name, value })));
-    const annotations = isByHelm ? { "meta.helm.sh/release-name": "signalman" } : {};
+    const ofHelm = isByHelm ? { "meta.helm.sh/release-name": "signalman" } : {};
+    const annotations = { ...ofHelm, "signalman.dev/safe-defaults": "true" };
     const metadata = { ...deployment.metadata, annotations };
     this.put({ ...deployment, metadata, spec: { ...deployment.spec, replicas }, status: { readyReplicas: replicas } });
     this.secret("signalman/signalman-github-app", { APP_ID: "7", PRIVATE_KEY: "the App's private key" }, { isLabelled: false });
     if (this.objects.kinds.includes(kinds.notification)) this.notification("/deployments", readmeInstall().spec);
     this.lease(replicas === 0 ? "" : "a-pod");
+  }
+
+  /** What 0.6.0 installs without values: it reads the Secrets of all namespaces, and has no ClusterNotification. */
+  async installOldDefault(installing: Installing = {}): Promise<void> {
+    await this.install(installing);
+    const patch = { metadata: { annotations: { "signalman.dev/safe-defaults": null } } };
+    this.objects.patch(this.#kind("Deployment"), { namespace: "signalman", name: "signalman", patch }, { nowMs: 0 });
+    for (const kind of ["Role", "RoleBinding"]) this.remove(kind, "fleet-default/signalman-secrets");
+    this.remove("ClusterNotification", "/deployments");
+    const metadata = { name: "signalman-secrets", labels: { "app.kubernetes.io/name": "signalman" } };
+    const subjects = [{ kind: "ServiceAccount", namespace: "signalman", name: "signalman" }];
+    this.put({ kind: "ClusterRole", metadata, rules: [{ apiGroups: [""], resources: ["secrets"], verbs: ["get"] }] });
+    this.put({ kind: "ClusterRoleBinding", metadata, roleRef: { kind: "ClusterRole", name: metadata.name }, subjects });
+    if (installing.isByHelm !== false) this.release({});
+  }
+
+  /** The Secret in which Helm stores the user's values. */
+  release(config: object, chart: object = {}): void {
+    const stored = gzipSync(JSON.stringify({ chart, config })).toString("base64");
+    const labels = { owner: "helm", name: "signalman", status: "deployed", version: "1" };
+    const metadata = { namespace: "signalman", name: "sh.helm.release.v1.signalman.v1", labels };
+    this.put({ kind: "Secret", metadata, data: { release: Buffer.from(stored).toString("base64") } });
   }
 
   lease(holderIdentity: string, ageMs = 0): void {
@@ -142,7 +186,13 @@ export class DoctorStage {
   }
 
   doctor(...args: readonly string[]): Promise<Ran> {
-    return runCommand(doctorCommand, args, "", { KUBECONFIG: this.kubeconfig });
+    const resolve: DnsResolver = (name, callback) => {
+      this.lookups.push(name);
+      const address = this.addresses.get(name);
+      if (address === undefined) callback(Object.assign(new Error("not found"), { code: "ENOTFOUND" }), []);
+      else callback(null, [{ address, family: 4 }]);
+    };
+    return runCommand(createDoctorCommand(resolve), args, "", { KUBECONFIG: this.kubeconfig });
   }
 
   /** The exit code, and the findings apart from the warning that nothing pages. */

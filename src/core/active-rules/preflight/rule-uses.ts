@@ -19,7 +19,16 @@ export interface PreflightRuleUse {
 }
 
 /** All uses, without the muted ones. Costs O(the rules of all GitRepos). */
-export function listRuleUses({ inventory, notifications: { resolution } }: CoreState): readonly PreflightRuleUse[] {
+export function listRuleUses(state: CoreState): readonly PreflightRuleUse[] {
+  return listAllRuleUses(state).filter((it) => !isMutedUse(it));
+}
+
+export function isMutedUse({ rule, gitRepo }: Pick<PreflightRuleUse, "rule" | "gitRepo">): boolean {
+  return isMutedFor(rule, gitRepo ?? { suspended: false });
+}
+
+/** Includes the uses that send again once they are resumed. */
+export function listAllRuleUses({ inventory, notifications: { resolution } }: CoreState): readonly PreflightRuleUse[] {
   const gitRepoUses = [...inventory.gitRepos()].flatMap((gitRepo) =>
     resolution.getRules(gitRepo).rules.map((rule) => ({ rule, gitRepo, namespace: gitRepo.namespace })),
   );
@@ -32,8 +41,7 @@ export function listRuleUses({ inventory, notifications: { resolution } }: CoreS
       .flatMap((it) => predictRules(it, { resolution, valid })),
     ...[...workspaces].flatMap((namespace) => listClusterRules(namespace, resolution)),
   ];
-  return [...gitRepoUses, ...others.map((it) => ({ ...it, gitRepo: null }))].flatMap(({ rule, gitRepo, namespace }) => {
-    if (isMutedFor(rule, gitRepo ?? { suspended: false })) return [];
+  return [...gitRepoUses, ...others.map((it) => ({ ...it, gitRepo: null }))].map(({ rule, gitRepo, namespace }) => {
     const identity = buildStreamIdentity(rule, { namespace, name: gitRepo?.name ?? "" }, "");
     return { rule, gitRepo, shownBy: listShowingNotifications({ identity, rule, conditionError: "" }) };
   });
