@@ -77,6 +77,7 @@ export const kinds = {
     createOnUpdate: true,
   }),
   kubernetesEvent: builtIn({ group: "events.k8s.io", kind: "Event", plural: "events", createOnUpdate: true }),
+  configMap: builtIn({ group: "", kind: "ConfigMap", plural: "configmaps" }),
   secret: builtIn({ group: "", kind: "Secret", plural: "secrets" }),
   namespace: builtIn({ group: "", kind: "Namespace", plural: "namespaces", namespaced: false, statusSubresource: true }),
 } as const satisfies Readonly<Record<string, KubernetesKind>>;

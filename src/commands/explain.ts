@@ -17,7 +17,8 @@ import { LiveCluster } from "./live-cluster.ts";
 import { type CommandContext, defineCommand } from "./command.ts";
 import type { GitRepoName } from "./missing-git-repo-error.ts";
 import { toIsoTime } from "../core/message/event-document.ts";
-import { resolveCheckinInterval, formatOfflineNote, findGitRepoOfflineClusters } from "./explain/offline-clusters.ts";
+import { resolveCheckinInterval } from "./checkin-interval.ts";
+import { formatOfflineNote, findGitRepoOfflineClusters } from "./explain/offline-clusters.ts";
 import { resolveGitRepoNamespace, checkNamespaceConflict } from "./named-git-repo.ts";
 
 /**

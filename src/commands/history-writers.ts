@@ -5,7 +5,7 @@ import type { KubernetesClient } from "../kubernetes/client.ts";
 import { KubernetesError } from "../kubernetes/kubernetes-error.ts";
 import { type LeaseInfo, readLease } from "../kubernetes/read-live-status.ts";
 import { hasMissedCheckins } from "../core/fleet/checkins.ts";
-import { limits } from "../core/limits.ts";
+import { chooseCheckinInterval } from "../core/fleet/fleet-config.ts";
 
 /** Four times as long as a standby needs to take over. */
 export const leaseStaleMs = 60_000;
@@ -25,7 +25,7 @@ export interface WriterStatus {
   readonly silent: readonly StoppedWriter[];
   /** A warning that a Lease cannot be read, with the remedy; "" if all were read. */
   readonly doubt: string;
-  /** Their `--agent-checkin-interval`; absent if it is not known. */
+  /** The check-in interval that they expect; absent if it is not known. */
   readonly checkinIntervalMs?: number | undefined;
 }
 
@@ -64,11 +64,17 @@ export async function checkHistoryWriters(
   return { silent: stopped, doubt: warning, checkinIntervalMs };
 }
 
-/** The value of `LiveStatus.offlineClusters`. `checkins` has the last check-in of each cluster. */
-export function filterMissedCheckins(
+/**
+ * The value of `LiveStatus.offlineClusters`. `checkins` has the last check-in of each cluster. Fleet's interval can only clear a
+ * cluster, so it is not read while all are on time.
+ */
+export async function filterMissedCheckins(
   checkins: ReadonlyMap<string, number>,
-  { checkinIntervalMs = limits.checkinIntervalDefaultMs }: Pick<WriterStatus, "checkinIntervalMs">,
+  { ownMs, readFleetMs }: { readonly ownMs: number; readonly readFleetMs: () => Promise<number | null> },
   now: number,
-): ReadonlyMap<string, number> {
-  return new Map([...checkins].filter(([, lastSeenMs]) => hasMissedCheckins({ lastSeenMs, checkinIntervalMs }, now)));
+): Promise<ReadonlyMap<string, number>> {
+  const filter = (checkinIntervalMs: number) =>
+    new Map([...checkins].filter(([, lastSeenMs]) => hasMissedCheckins({ lastSeenMs, checkinIntervalMs }, now)));
+  const missed = filter(ownMs);
+  return missed.size === 0 ? missed : filter(chooseCheckinInterval({ ownMs, fleetMs: await readFleetMs() }));
 }

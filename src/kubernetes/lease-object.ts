@@ -6,9 +6,15 @@ import type { KubernetesObject } from "./kubernetes-object.ts";
 const readGapMaxMs = 10_000;
 
 /**
- * The holder's `--agent-checkin-interval`, so that `status` and `explain` count the same clusters as offline as its messages do.
+ * The holder's check-in interval, so that `status` and `explain` count the same clusters as offline as its messages do.
  */
 export const checkinAnnotation = "signalman.dev/agent-checkin-interval-ms";
+
+/**
+ * The same interval if it came from Fleet's ConfigMap, and otherwise 0. The next holder begins with it, because the agents may
+ * still use an interval that the ConfigMap no longer shows.
+ */
+export const fleetCheckinAnnotation = "signalman.dev/fleet-checkin-interval-ms";
 
 /** There is one Lease for each shard, in Signalman's own namespace. */
 export function getLeaseName(shard: string): string {

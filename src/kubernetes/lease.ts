@@ -35,8 +35,8 @@ export interface LeaseOptions {
   readonly name: string;
   /** Unique to this process: the host name and a random part. */
   readonly identity: string;
-  /** Information from the holder for those who read the Lease. */
-  readonly annotations?: Readonly<Record<string, string>>;
+  /** Information from the holder for those who read the Lease. It is called for each write. */
+  readonly getAnnotations?: () => Readonly<Record<string, string>>;
   /** Called when we acquire the Lease. We may write and send only until it is lost, which aborts `held`. */
   readonly onAcquired: (held: AbortSignal) => void;
   /** Called when a problem keeps us out of the election. Not repeated for the same problem until a round succeeds. */
@@ -182,7 +182,7 @@ export class Lease {
 
   /** Returns false on a conflict: another replica was faster, or the Lease was edited. */
   async #acquireOrRenew(signal: AbortSignal): Promise<boolean> {
-    const { client, clock, namespace, name, identity, annotations } = this.#options;
+    const { client, clock, namespace, name, identity, getAnnotations } = this.#options;
     const stored = this.#stored;
     const sentMs = clock.now();
     const nowMs = this.#dateMs();
@@ -190,7 +190,7 @@ export class Lease {
       namespace,
       name,
       identity,
-      annotations,
+      annotations: getAnnotations?.(),
       durationMs: this.#durations.durationMs,
       nowMs,
     });

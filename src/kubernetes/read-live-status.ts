@@ -13,10 +13,10 @@ import { toResourcePath } from "./resource-path.ts";
 import { resources } from "./resources.ts";
 import { toObjectKey } from "../core/fleet/record-key.ts";
 import { projectCluster } from "../core/fleet/project-cluster.ts";
-import { checkinAnnotation } from "./lease-object.ts";
+import { checkinAnnotation, fleetCheckinAnnotation } from "./lease-object.ts";
 
 /** These reads only supplement the history, so a result does not wait longer for them. */
-const optionalReadTimeoutMs = 3_000;
+export const optionalReadTimeoutMs = 3_000;
 
 /** Fleet's counts of the GitRepos and HelmOps of a namespace ("" for all). Never rejects: what cannot be read is omitted. */
 export async function listFleetCounts(
@@ -93,6 +93,8 @@ export interface LeaseInfo {
   readonly renewedMs: number | null;
   /** Absent if an earlier version holds it. */
   readonly checkinIntervalMs?: number | undefined;
+  /** See `fleetCheckinAnnotation`. */
+  readonly fleetCheckinIntervalMs?: number | undefined;
 }
 
 /** Reads the Lease NAMESPACE/NAME. Throws KubernetesError if it cannot be read. */
@@ -101,8 +103,10 @@ export async function readLease(client: KubernetesClient, lease: string, signal:
   if (namespace === undefined || name === undefined) return { renewedMs: null };
   const path = toResourcePath(resources.leases, { namespace, name });
   const stored = await client.get(path, { signal, timeoutMs: optionalReadTimeoutMs }).catch(nullIfNotFound);
+  const annotations = toObject(stored?.metadata.annotations);
   return {
     renewedMs: parseTimeMs(toObject(stored?.spec)["renewTime"]) || null,
-    checkinIntervalMs: Number(toObject(stored?.metadata.annotations)[checkinAnnotation]) || undefined,
+    checkinIntervalMs: Number(annotations[checkinAnnotation]) || undefined,
+    fleetCheckinIntervalMs: Number(annotations[fleetCheckinAnnotation]) || undefined,
   };
 }

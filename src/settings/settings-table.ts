@@ -146,7 +146,9 @@ export const settingsTable = {
     parse: parseDurationWithin({ minMs: 1_000, maxMs: checkinIntervalMaxMs }),
     fallback: limits.checkinIntervalDefaultMs,
     usedBy: ["run", "render", "send", "explain", "board", "replay"],
-    description: "Fleet's agentCheckinInterval, which determines when a cluster is considered offline. Default: 15m.",
+    description:
+      "Fleet's agentCheckinInterval, which determines when a cluster is considered offline. A longer interval in Fleet's ConfigMap takes precedence. Default: 15m.",
+    descriptionFor: { replay: "Fleet's agentCheckinInterval at the time of the recording. Default: 15m." },
   },
   requireSecretLabel: {
     flag: "require-secret-label",

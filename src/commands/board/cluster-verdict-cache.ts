@@ -8,17 +8,19 @@ import type { ClustersResponse } from "./views.ts";
  */
 const ttlMs = { min: 1_500, max: 30_000 };
 
+type CacheOptions = Omit<EvaluateStageOptions, "checkinIntervalMs">;
+
 /** The verdicts on the clusters of stages, shared by all open pages. */
 export class ClusterVerdictCache {
-  readonly #options: EvaluateStageOptions;
+  readonly #options: CacheOptions;
   readonly #entries = new Map<string, { response: Promise<ClustersResponse>; untilMs: number }>();
 
-  constructor(options: EvaluateStageOptions) {
+  constructor(options: CacheOptions) {
     this.#options = options;
   }
 
   /** Never rejects. */
-  get(history: RolloutHistory): Promise<ClustersResponse> {
+  get(history: RolloutHistory, checkinIntervalMs: number): Promise<ClustersResponse> {
     const { clock } = this.#options;
     const startedMs = clock.now();
     for (const [key, { untilMs }] of this.#entries) if (untilMs <= startedMs) this.#entries.delete(key);
@@ -28,7 +30,7 @@ export class ClusterVerdictCache {
     const forbidden = "Viewing clusters requires permission to list Fleet resources. Ask the cluster admin for access.";
     // A dynamic import, so that the first view does not wait for the evaluation code and the Notifications' libraries to load.
     const response = import("./evaluate-stage.ts")
-      .then((it) => it.evaluateStageClusters(history, this.#options))
+      .then((it) => it.evaluateStageClusters(history, { ...this.#options, checkinIntervalMs }))
       .catch((error: unknown) => ({
         problem: `Cannot show clusters: ${describeClusterError(error, { forbidden })}`,
       }));

@@ -2,6 +2,7 @@ import { pause } from "../../clock/pause.ts";
 import type { LiveStatus } from "../../core/history/queries/live-status.ts";
 import { type HistoryLags, markSettlingTargets } from "../../core/history/queries/settling.ts";
 import type { RolloutHistory } from "../../core/history/rollout-history.ts";
+import { readFleetCheckinInterval } from "../../kubernetes/read-fleet-interval.ts";
 import { listCheckins, listFleetCounts } from "../../kubernetes/read-live-status.ts";
 import { type WriterStatus, checkHistoryWriters } from "../history-writers.ts";
 import type { BoardReadOptions } from "./history-watcher.ts";
@@ -25,6 +26,7 @@ export class LiveStatusCache {
   #cached: (FleetStatus & { readonly readMs: number }) | null = null;
   #refresh = { done: Promise.resolve(), untilMs: 0 };
   #writers: { readonly result: Promise<WriterStatus>; readonly untilMs: number } | null = null;
+  #fleetInterval: { readonly result: Promise<number | null>; readonly untilMs: number } | null = null;
   #lags: HistoryLags = new Map();
 
   constructor(options: BoardReadOptions) {
@@ -51,6 +53,16 @@ export class LiveStatusCache {
     if (this.#writers === null || this.#writers.untilMs <= now)
       this.#writers = { result: checkHistoryWriters(histories, { client, now, signal }), untilMs: now + ttlMs.min };
     return this.#writers.result;
+  }
+
+  /** Fleet's `agentCheckinInterval`, as last read; null if it never was. Never rejects. */
+  getFleetInterval(): Promise<number | null> {
+    const { client, clock, signal } = this.#options;
+    const previous = this.#fleetInterval;
+    if (previous !== null && previous.untilMs > clock.now()) return previous.result;
+    const result = readFleetCheckinInterval(client, signal).then((it) => it ?? previous?.result ?? null);
+    this.#fleetInterval = { result, untilMs: clock.now() + ttlMs.max };
+    return result;
   }
 
   /** Uses the time at which the board first saw a commit, because Fleet does not report that time after a poll. */

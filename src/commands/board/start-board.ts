@@ -11,8 +11,9 @@ import { LiveStatusCache } from "./live-status-cache.ts";
 import { loadPageFiles } from "./page-files.ts";
 import { buildViewForAddress } from "./build-view.ts";
 import type { ViewResponse, ClustersResponse, PageView } from "./views.ts";
+import { chooseCheckinInterval } from "../../core/fleet/fleet-config.ts";
 import { capitalize } from "../../core/text/letter-case.ts";
-import { filterMissedCheckins } from "../history-writers.ts";
+import { type WriterStatus, filterMissedCheckins } from "../history-writers.ts";
 
 export interface RunningBoard extends BoardServer {
   /** What it reads, as text: "all namespaces" or "namespace NAME". */
@@ -31,8 +32,9 @@ export async function startBoard(settings: Settings, warn: (text: string) => voi
   const stopping = new AbortController();
   const readOptions = { client, namespace, clock: systemClock, signal: stopping.signal };
   const histories = new HistoryWatcher(readOptions, warn);
-  const clusters = new ClusterVerdictCache({ ...readOptions, checkinIntervalMs: settings.agentCheckinIntervalMs });
+  const clusters = new ClusterVerdictCache(readOptions);
   const live = new LiveStatusCache(readOptions);
+  const getOwnInterval = (writers?: WriterStatus) => writers?.checkinIntervalMs ?? settings.agentCheckinIntervalMs;
   const stop = async () => {
     stopping.abort();
     await histories.stop();
@@ -46,8 +48,9 @@ export async function startBoard(settings: Settings, warn: (text: string) => voi
         live.getFleetStatus(),
       ]);
       const writers = all === null || problem !== "" ? undefined : await live.getWriters(all);
-      const { checkinIntervalMs = settings.agentCheckinIntervalMs, silent: stoppedWriters = [] } = writers ?? {};
-      const offlineClusters = filterMissedCheckins(checkins, { checkinIntervalMs }, systemClock.now());
+      const stoppedWriters = writers?.silent ?? [];
+      const intervals = { ownMs: getOwnInterval(writers), readFleetMs: () => live.getFleetInterval() };
+      const offlineClusters = await filterMissedCheckins(checkins, intervals, systemClock.now());
       const present = live.applySettling({ counts, stoppedWriters, offlineClusters }, all ?? []);
       const data = {
         apps: buildCurrentApps(all ?? [], present),
@@ -63,7 +66,9 @@ export async function startBoard(settings: Settings, warn: (text: string) => voi
       const { app, target = "" } = parseBoardAddress(query);
       // The board shows nothing outside of its namespace, even if the kubeconfig may read more.
       const history = histories.all.find((it) => getSourceKey(it) === app && it.target === target);
-      return history === undefined ? { problem: "The board has no history for this stage." } : await clusters.get(history);
+      if (history === undefined) return { problem: "The board has no history for this stage." };
+      const [writers, fleetMs] = await Promise.all([live.getWriters(histories.all), live.getFleetInterval()]);
+      return await clusters.get(history, chooseCheckinInterval({ ownMs: getOwnInterval(writers), fleetMs }));
     },
   };
   try {

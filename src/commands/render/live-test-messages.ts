@@ -10,6 +10,7 @@ import { GitReader } from "../../hosts/git-reader.ts";
 import { fetchClusterUid } from "../../kubernetes/cluster-uid.ts";
 import { Installation } from "../../kubernetes/installation.ts";
 import { guessGitHubUrls } from "../assumed-urls.ts";
+import { resolveCheckinInterval } from "../checkin-interval.ts";
 import { LiveCluster } from "../live-cluster.ts";
 import { evaluateLiveRule, getLiveStageResolver } from "../live-rollout.ts";
 import { isGroupingRule } from "../../core/group/repository-group.ts";
@@ -38,7 +39,11 @@ export async function buildLiveTestMessages(
   { settings, connections, signal }: CommandContext,
 ): Promise<TestMessageSet> {
   const client = await connections.kubernetes();
-  const cluster = await LiveCluster.load(client, { checkinIntervalMs: settings.agentCheckinIntervalMs, signal });
+  const interval = { namespace, given: settings.agentCheckinIntervalMs, now: systemClock.now() };
+  const cluster = await LiveCluster.load(client, {
+    checkinIntervalMs: await resolveCheckinInterval(client, interval, signal),
+    signal,
+  });
   const now = systemClock.now();
   const policy = createCommandPolicy(settings.repositoryPolicy);
   const liveGitRepo = cluster.gitRepo({ namespace, name }, now);

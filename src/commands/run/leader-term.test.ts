@@ -1,11 +1,14 @@
-import { expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { kinds } from "../../../simulator/world/kubernetes-kind.ts";
+import { writeFleetInterval } from "../../../test/support/kubernetes/fleet-config.ts";
 import { until, useSimulatedCluster, write, writeBundle } from "../../../test/support/kubernetes/simulated-cluster.ts";
 import { noGitHubClients } from "../../hosts/github/no-clients.ts";
 import { createHttpClient } from "../../http/client.ts";
+import { checkinAnnotation, fleetCheckinAnnotation } from "../../kubernetes/lease-object.ts";
 import { HealthProbes } from "../../telemetry/health.ts";
 import { createLog } from "../../telemetry/log.ts";
 import { createMetrics } from "../../telemetry/metrics.ts";
+import { fleetConfigPollMs } from "./checkin-interval-poller.ts";
 import { LeaderTerm } from "./leader-term.ts";
 
 const cluster = useSimulatedCluster();
@@ -108,4 +111,52 @@ test("a term writes the statuses that are not due yet before it ends", async () 
   } finally {
     await end();
   }
+});
+
+describe("the check-in interval", () => {
+  /** Starts a term with one Cluster. `intervals` are those that the core has received for it, in minutes. */
+  async function startWithCluster() {
+    write(cluster().objects, kinds.cluster, { metadata: { namespace: "default", name: "oslo" }, spec: {} });
+    const { term, health, end } = await startTerm();
+    onTestFinished(end);
+    const feed = vi.spyOn(term.engine, "feed");
+    await until(() => health.getReadiness().status === 200);
+    const intervals = () =>
+      feed.mock.calls
+        .flatMap(([it]) => (it.kind === "fleet" && it.change.kind === "put" ? it.change.record : []))
+        .flatMap((it) => (it.kind === "Cluster" ? it.checkinIntervalMs / 60_000 : []));
+    return { term, intervals };
+  }
+
+  test.each([
+    ["1h", "cattle-fleet-system", 60],
+    ["1h30m0s", "fleet-system", 90],
+    ["1m", "cattle-fleet-system", 15],
+    ["soon", "cattle-fleet-system", 15],
+  ])("%s in %s gives %i minutes from the first record on", async (interval, namespace, minutes) => {
+    writeFleetInterval(cluster().objects, interval, namespace);
+    const { term, intervals } = await startWithCluster();
+    expect([intervals(), term.leaseAnnotations[checkinAnnotation]]).toEqual([[minutes], String(minutes * 60_000)]);
+  });
+
+  test("a ConfigMap that appears later is noticed", async () => {
+    const { intervals } = await startWithCluster();
+    writeFleetInterval(cluster().objects, "1h");
+    const { clock } = cluster();
+    const dueMs = clock.now() + fleetConfigPollMs;
+    while (clock.moveTo(dueMs));
+    await until(() => intervals().length === 2);
+    expect(intervals()).toEqual([15, 60]);
+  });
+
+  test("if the ConfigMap cannot be read, the term begins with the previous holder's interval", async () => {
+    const { objects, api } = cluster();
+    const fault = { kind: "status", code: 403, reason: "Forbidden", message: "no" } as const;
+    api.faults.add({ fault, when: ({ kind }) => kind?.plural === "configmaps" });
+    write(objects, kinds.namespace, { metadata: { name: "signalman" } });
+    const annotations = { [fleetCheckinAnnotation]: "3600000" };
+    write(objects, kinds.lease, { metadata: { namespace: "signalman", name: "signalman", annotations }, spec: {} });
+    const { term, intervals } = await startWithCluster();
+    expect([intervals(), term.leaseAnnotations]).toEqual([[60], expect.objectContaining(annotations)]);
+  });
 });

@@ -38,6 +38,7 @@ import { registerWatchMetrics } from "../../kubernetes/watch-metrics.ts";
 import { createDestinationIoFactory } from "../destination-io.ts";
 import { getFailingApps } from "../../core/reconcile/failing-apps.ts";
 import { setAppMetrics, setClusterMetrics } from "./app-metrics.ts";
+import { CheckinIntervalPoller } from "./checkin-interval-poller.ts";
 import { addOutcomeMetrics } from "./history-metrics.ts";
 import { Reporter } from "./reporter.ts";
 import { sweepHistories } from "./sweep-histories.ts";
@@ -83,6 +84,7 @@ export class LeaderTerm {
   readonly #state: CoreState;
   readonly #workloads: WorkloadConnection | undefined;
   #watch: FleetWatch | null = null;
+  #checkins: CheckinIntervalPoller | null = null;
   #reporter!: Reporter;
   #ownIo!: Omit<DestinationIo, "getRows" | "now">;
 
@@ -114,6 +116,11 @@ export class LeaderTerm {
     this.engine = new Engine({ state: this.#state, clock, actor: this.#createActor(installation) });
     held.addEventListener("abort", () => this.#stop(), { once: true });
     void this.#start();
+  }
+
+  /** Empty until the term has read what the previous holder wrote. */
+  get leaseAnnotations(): Readonly<Record<string, string>> {
+    return this.#checkins?.leaseAnnotations ?? {};
   }
 
   /** Stores the decisions made so far and sends nothing new. Resolves when done, or after `shutdownTimeoutMs`. */
@@ -151,7 +158,7 @@ export class LeaderTerm {
 
   /** Never rejects: loading is retried until it succeeds or the term ends. */
   async #start(): Promise<void> {
-    const { clock, log, health, metrics, kubernetes, instance, settings } = this.#options;
+    const { clock, log, health, metrics, kubernetes, instance } = this.#options;
     for (let failures = 1; !this.#held.aborted; failures += 1) {
       try {
         const documents = await this.#store.load(this.#held);
@@ -168,6 +175,7 @@ export class LeaderTerm {
     const unreadableKinds = await findMissingKinds(kubernetes, this.#held);
     for (const [kind, reason] of unreadableKinds)
       log.info({ kind, reason }, "continuing without an optional kind that cannot be read");
+    const checkins = await this.#loadCheckinInterval();
     if (this.#held.aborted) return;
     this.#watch = watchFleet({
       client: kubernetes,
@@ -175,8 +183,7 @@ export class LeaderTerm {
       clock,
       random: Math.random,
       shard: instance.shard,
-      checkinIntervalMs: settings.agentCheckinIntervalMs,
-      onFleetChange: (change) => this.engine.feed({ kind: "fleet", change }),
+      onFleetChange: (change) => checkins.forward(change),
       onNotificationChange: (change) => this.engine.feed({ kind: "notification", change }),
       onProblem: (problem) => log.warn(problem, "a watch is behind"),
       onRecovered: (path) => log.info({ path }, "the watch is up to date again"),
@@ -198,8 +205,22 @@ export class LeaderTerm {
       wantedMs: () => this.#state.watched.wakes.soonestMs,
       onInterval: (span) => this.engine.feed({ kind: "watched", span }),
     });
+    void checkins.poll();
     log.info("the caches are synced; reporting starts now");
     await sweepHistories({ store: this.#histories, state: this.#state, clock, log }, this.#held);
+  }
+
+  async #loadCheckinInterval(): Promise<CheckinIntervalPoller> {
+    const { kubernetes: client, clock, settings, lease } = this.#options;
+    this.#checkins = await CheckinIntervalPoller.load({
+      client,
+      clock,
+      signal: this.#held,
+      ownMs: settings.agentCheckinIntervalMs,
+      lease,
+      onChange: (change) => this.engine.feed({ kind: "fleet", change }),
+    });
+    return this.#checkins;
   }
 
   #createActor(installation: Installation): Actor {

@@ -72,7 +72,7 @@ export async function startSignalman(settings: Settings, log: Log): Promise<Sign
       random: Math.random,
       ...location,
       identity,
-      annotations: { [checkinAnnotation]: String(settings.agentCheckinIntervalMs) },
+      getAnnotations: () => ({ [checkinAnnotation]: String(settings.agentCheckinIntervalMs), ...term?.leaseAnnotations }),
       onAcquired(held) {
         metrics.count("signalman_lease_transitions_total", {});
         term = new LeaderTerm({ ...options, lease: `${location.namespace}/${location.name}` }, held);

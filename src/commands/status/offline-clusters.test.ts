@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from "vitest";
 import { kinds } from "../../../simulator/world/kubernetes-kind.ts";
+import { writeFleetInterval } from "../../../test/support/kubernetes/fleet-config.ts";
 import { startSampleBoard, writeCheckins, writeFleetCounts } from "../../../test/support/samples/board.ts";
 import { historyTerminal } from "../../../test/support/samples/history-terminal.ts";
 import { sampleHistory } from "../../../test/support/samples/rollout-history.ts";
@@ -49,6 +50,21 @@ test("a cluster whose redeployed agent never started is offline since the redepl
 test("the check-in interval is the one that run has", async () => {
   const { shown } = await terminal({ c1: 6, c2: 4, c3: 0 }, { intervalMs: 60_000 });
   expect(await shown(statusCommand)).toMatch(/offline since 22:24 UTC on 02 Nov: c1$/);
+});
+
+test("a longer interval in Fleet's ConfigMap takes precedence", async () => {
+  const { objects, shown } = await terminal({ c1: 190, c2: 55, c3: 0 });
+  writeFleetInterval(objects, "1h0m0s");
+  expect(await shown(statusCommand)).toMatch(/offline since 19:20 UTC on 02 Nov: c1$/);
+});
+
+test("the board uses that interval too", async () => {
+  const { api, objects } = await terminal({ c1: 190, c2: 55, c3: 0 }, { nowMs: Date.now() });
+  writeFleetInterval(objects, "1h");
+  const board = await startSampleBoard(api.kubeconfig);
+  onTestFinished(() => board.close());
+  const view = async () => ((await (await fetch(`${board.url}view.json`)).json()) as { view: unknown }).view;
+  await expect.poll(view, { timeout: 20_000 }).toMatchObject({ apps: [{ stages: [{ silentCount: 1 }] }] });
 });
 
 test("the board names them too", async () => {

@@ -13,6 +13,7 @@ import { listCheckins, listFleetCounts } from "../../kubernetes/read-live-status
 import type { SettingProblem } from "../../settings/setting-problem.ts";
 import type { Settings } from "../../settings/settings.ts";
 import { describeHistoryError, describeMissingHistory, nullIfForbidden, resolveNamespace } from "../history-scope.ts";
+import { readFleetCheckinInterval } from "../../kubernetes/read-fleet-interval.ts";
 import { type StoppedWriter, filterMissedCheckins, checkHistoryWriters } from "../history-writers.ts";
 import { type CommandContext, defineCommand } from "../command.ts";
 import type { Command } from "../invocation.ts";
@@ -83,7 +84,11 @@ async function runHistoryCommand(
       checkHistoryWriters(all, { client, now: view.now, signal }),
     ]);
     const { silent: stoppedWriters, doubt: warning } = writers;
-    const read = { counts, stoppedWriters, offlineClusters: filterMissedCheckins(checkins, writers, view.now) };
+    const intervals = {
+      ownMs: writers.checkinIntervalMs ?? settings.agentCheckinIntervalMs,
+      readFleetMs: () => readFleetCheckinInterval(client, signal),
+    };
+    const read = { counts, stoppedWriters, offlineClusters: await filterMissedCheckins(checkins, intervals, view.now) };
     const found = lookUpHistories(all, { ...requested, cluster: settings.queryCluster, mayBeCluster });
     if (all.length === 0) printNote(describeMissingHistory(namespace));
     else if (found.named?.length === 0) printNote(describeUnknownHistory({ namespace, name: requested.name }, all));

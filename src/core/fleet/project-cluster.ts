@@ -8,7 +8,7 @@ import type { ClusterRecord } from "./record.ts";
 /**
  * A Cluster of `fleet.cattle.io/v1alpha1`; null if it has no identity.
  *
- * The agent's check-in interval comes from Signalman's settings. It is not in the object, but in Fleet's own configuration
+ * The agent's check-in interval is not in the object, but in Fleet's own configuration
  * (`agentCheckinInterval`, fleet-facts §2.4).
  */
 export function projectCluster(

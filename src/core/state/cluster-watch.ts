@@ -14,8 +14,8 @@ export interface ClusterWatch {
   aheadMs: number;
   /** When this process saw the last check-in, by the Cluster's uid. An agent dates its check-in by its own clock, which may be wrong. */
   readonly checkinSeenMs: Map<string, number>;
-  /** The uids of the clusters that had missed a check-in at the last check. A check-in of any other cluster changes nothing. */
-  late: ReadonlySet<string>;
+  /** The uids of the clusters that had missed a check-in, or were not reported as back, at the last check. A check-in of any other cluster changes nothing. */
+  late: Set<string>;
   /** The clusters whose deletion has begun since the last check. */
   readonly departures: ClusterDeparture[];
   /** The gauge of offline clusters. It is empty unless the operator has turned the gauges on. */

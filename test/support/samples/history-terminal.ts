@@ -22,7 +22,10 @@ const kind = kinds.rolloutHistory;
 export async function historyTerminal(histories: readonly RolloutHistory[] | null) {
   const objects = new KubernetesObjects({
     nowMs: 0,
-    kinds: histories === null ? [kinds.namespace] : [kinds.namespace, kind, kinds.lease, kinds.gitRepo, kinds.cluster],
+    kinds:
+      histories === null
+        ? [kinds.namespace]
+        : [kinds.namespace, kind, kinds.lease, kinds.gitRepo, kinds.cluster, kinds.configMap],
   });
   for (const name of new Set(histories?.map((it) => it.namespace)))
     objects.create(kinds.namespace, { metadata: { name } }, { nowMs: 0 });

@@ -1,110 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { newCoreState } from "../../state/core-state.ts";
-import { allowAnyRepository } from "../../notification/resolving/repository-policy.ts";
-import { getNextStepMs, step, type CoreInput } from "../../step.ts";
-import type { DeliveryDocument } from "../../delivery/stream/delivery-document.ts";
-import { projectCluster } from "../../fleet/project-cluster.ts";
-
-const startMs = Date.UTC(2026, 10, 23);
-const minutes = (count: number) => count * 60_000;
-
-const hook = (fields: object = {}) => ({
-  name: "pager",
-  events: ["ClusterOffline", "ClusterOnline"],
-  webhook: { url: "https://pager.example.com" },
-  ...fields,
-});
-const notification = (spec: object): CoreInput => {
-  const metadata = { name: "clusters", namespace: "fleet-default", generation: 1 };
-  return {
-    kind: "notification",
-    change: { kind: "put", object: { apiVersion: "signalman.dev/v1alpha1", kind: "Notification", metadata, spec } },
-  };
-};
-const suspended = (isSuspended: boolean) => notification({ destinations: [hook()], suspend: isSuspended });
-const removed: CoreInput = {
-  kind: "notification",
-  change: { kind: "remove", notification: { kind: "Notification", namespace: "fleet-default", name: "clusters" } },
-};
-const cluster = (name: string, lastSeenMs: number, labels: object = {}): CoreInput => {
-  const metadata = { uid: name, namespace: "fleet-default", name, labels };
-  const record = projectCluster({ metadata, status: { agent: { lastSeen: new Date(lastSeenMs).toISOString() } } });
-  if (record === null) throw new Error("no cluster");
-  return { kind: "fleet", change: { kind: "put", record } };
-};
-
-interface Setting {
-  readonly shard?: string;
-  readonly spec?: object;
-  readonly documents?: readonly DeliveryDocument[];
-  readonly now?: number;
-  readonly clusters?: readonly CoreInput[];
-  readonly watchedUntilMs?: number;
-}
-
-/** A core whose saves succeed and whose sends are delivered at once. */
-class Player {
-  readonly reported: string[] = [];
-  readonly sequences: number[] = [];
-  readonly stored = new Map<string, DeliveryDocument>();
-  now = startMs;
-  isReceiverDown = false;
-  /** If set to a list, it collects the requests that are awaiting a response, by their streams. */
-  unanswered: string[] | null = null;
-  #state;
-
-  constructor({ shard = "", spec = { destinations: [hook()] }, documents = [], now = startMs, clusters = [], ...more }: Setting) {
-    const { watchedUntilMs = Infinity } = more;
-    this.#state = newCoreState({ shard, repositoryPolicy: allowAnyRepository });
-    this.now = now;
-    this.feed({ kind: "loaded", documents }, notification(spec), ...clusters, { kind: "synced" });
-    this.feed({ kind: "watched", span: { fromMs: now, untilMs: watchedUntilMs } });
-  }
-
-  feed(...inputs: readonly CoreInput[]): void {
-    for (const effect of step(this.#state, inputs, this.now)) {
-      if (effect.kind === "save") {
-        this.stored.set(effect.document.name, effect.document);
-        this.feed({ kind: "saved", namespace: effect.document.namespace, name: effect.document.name });
-      } else if (effect.kind === "send") {
-        const { message, stream, rule } = effect.send;
-        if (this.unanswered !== null || this.isReceiverDown) {
-          if (this.unanswered === null) this.refuse(stream);
-          else this.unanswered.push(stream);
-          continue;
-        }
-        this.reported.push(`${message.event} ${message.cluster?.name} by ${rule.target || "all"}`);
-        this.sequences.push(message.sequence);
-        this.feed({ kind: "sent", stream, outcome: { kind: "delivered" } });
-      }
-    }
-  }
-
-  refuse(stream: string): void {
-    this.feed({ kind: "sent", stream, outcome: { kind: "retry", notBeforeMs: 0, endpointUntilMs: 0, reason: "503" } });
-  }
-
-  get checkedMs(): number {
-    return this.#state.clusterWatch.checkedMs;
-  }
-
-  get streams(): readonly string[] {
-    return [...this.#state.delivery.streams.keys()].map((it) => it.split(":").at(-1) ?? "");
-  }
-
-  /** Lets time pass, waking whenever something is due. */
-  until(ms: number): void {
-    let wakes = 0;
-    for (let due = getNextStepMs(this.#state); due <= ms; due = getNextStepMs(this.#state)) {
-      wakes += 1;
-      if (wakes > 1_000) throw new Error(`it is woken again and again, at ${due - startMs} ms`);
-      this.now = Math.max(due, this.now + 1);
-      this.feed();
-    }
-    this.now = ms;
-    this.feed();
-  }
-}
+import { startMs, minutes, hook, suspended, removed, cluster, Player } from "../../../../test/support/samples/cluster-player.ts";
+import type { CoreInput } from "../../step.ts";
 
 describe("clusters that go offline and come back", () => {
   test("offline (45 min without a check-in) and online are sent once each; a later stream has higher sequence numbers", () => {
@@ -123,6 +19,17 @@ describe("clusters that go offline and come back", () => {
     expect(player.reported.at(-1)).toBe("ClusterOffline c1 by all");
     expect(player.sequences).toEqual(player.sequences.toSorted((one, other) => one - other));
     expect(new Set(player.sequences).size).toBe(3);
+  });
+
+  test("a longer check-in interval resolves nothing, but the next check-in does at once", () => {
+    const player = new Player({ clusters: [cluster("c1", startMs)] });
+    player.until(startMs + minutes(50));
+    player.feed(cluster("c1", startMs, {}, minutes(60)));
+    player.until(startMs + minutes(60));
+    expect(player.reported).toEqual(["ClusterOffline c1 by all"]);
+    player.feed(cluster("c1", player.now, {}, minutes(60)));
+    player.until(player.now + minutes(1));
+    expect(player.reported).toEqual(["ClusterOffline c1 by all", "ClusterOnline c1 by all"]);
   });
 
   test("a message that fails after the cluster has come back is not retried", () => {

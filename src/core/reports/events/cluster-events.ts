@@ -180,6 +180,7 @@ function reportToDestination(
       const message = isBackOnline(status, existing)
         ? composeClusterMessage(state, { rule, cluster, event: "ClusterOnline" }, now)
         : null;
+      if (message === null) state.clusterWatch.late.add(cluster.uid);
       if (isOfflineEventDue) effects.push(...reportClusterOffline(state, { identity, rule, status, apps, isFirstCheck }, now));
       else effects.push(...reportOfflineEnd(state, { identity, rule, message }, now));
     }

@@ -4,6 +4,7 @@ import { clearPositions } from "../../delivery/stream/received.ts";
 import { type StreamIdentity, type StreamState, toStreamKey } from "../../delivery/stream/stream.ts";
 import { isPager } from "../../destination/receiver.ts";
 import type { ClusterRecord } from "../../fleet/record.ts";
+import { limits } from "../../limits.ts";
 import { buildAppData } from "../../message/app-update.ts";
 import { evaluateRuleFilter, mayAcceptEvent } from "../../message/rule-filter.ts";
 import { composeEventMessage } from "../../message/compose-event.ts";
@@ -47,6 +48,11 @@ export function shouldReportOffline(stream: StreamState | undefined, rule: Rule)
  * "late" without a new check-in. So a late cluster is back only if it has checked in since its shared alert opened.
  */
 export function isBackOnline({ state, lastCheckinMs }: ClusterLiveness, stream: StreamState | undefined): boolean {
+  if (stream !== undefined && isReportedOffline(stream)) {
+    // A longer check-in interval changes the state too, without a check-in. The margin covers one that crossed the report.
+    const reportedMs = stream.queue.at(-1)?.createdMs ?? stream.lastSentMs;
+    if (lastCheckinMs < reportedMs - limits.checkinLateMs) return false;
+  }
   return state === "online" || (state === "late" && lastCheckinMs > (stream?.sharedAlert?.openedMs ?? -Infinity));
 }
 
