@@ -28,7 +28,7 @@ export function checkDefaultNotification(objects: readonly RawObject[], context:
   if (existing !== undefined && isPartOfInstall(existing, install)) return [];
   const effect =
     existing === undefined
-      ? `An upgrade will create the ClusterNotification ${name}, which posts commit statuses and pull request comments for every GitRepo.${describeOverrides(namesakes)}`
+      ? `An upgrade will create the ClusterNotification ${name}, which reports every GitRepo, by default with commit statuses and pull request comments.${describeOverrides(namesakes)}`
       : `An upgrade will try to replace your ClusterNotification ${name} with the default one.`;
   const finding = { severity: "error", code: "DefaultNotification", commands: [] } as const;
   if (install.release !== "") {
@@ -43,10 +43,11 @@ export function checkDefaultNotification(objects: readonly RawObject[], context:
 }
 
 function isCreatedByDefault(values: RawObject): boolean {
-  return typeof toObject(values["clusterNotification"])["enabled"] !== "boolean" && hasGitHost(values);
+  const { enabled, spec = {} } = toObject(values["clusterNotification"]);
+  if (typeof enabled === "boolean") return false;
+  return hasGitHost(values) || JSON.stringify(spec).includes('"webhook":');
 }
 
-/** Without a git host, the chart creates no ClusterNotification. */
 export function hasGitHost({ github, gitea, gitlab }: RawObject): boolean {
   return toObject(github)["enabled"] !== false || [gitea, gitlab].some((it) => toObject(it)["apiUrl"]);
 }

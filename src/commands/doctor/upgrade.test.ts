@@ -188,6 +188,7 @@ describe("the default ClusterNotification", () => {
     [{}, 1],
     [{ clusterNotification: { enabled: "auto" } }, 1],
     [{ github: { enabled: false }, gitea: { apiUrl: "https://example.com" } }, 1],
+    [{ github: { enabled: false }, clusterNotification: { spec: { destinations: [{ webhook: {} }] } } }, 1],
     [{ github: { enabled: false } }, 0],
   ])("with the values %j gives the exit code %i", async (values, exitCode) => {
     const findings = exitCode === 0 ? [] : [{ code: "DefaultNotification" }];
