@@ -43,6 +43,21 @@ test.each([false, true])(
   },
 );
 
+test.each([false, true])("a longer interval of Fleet needs no setting (installed: %s)", async (isInstalled) => {
+  const stage = isInstalled ? await withInstall(await start()) : await start("signalman.dev");
+  stage.fleetConfig("v0.16.1", "1h");
+  stage.cluster("east", { env: "prod" }, new Date(Date.now() - 3_500_000).toISOString());
+  expect((await stage.doctor()).stdout).not.toMatch(/CheckinInterval|AGENT_CHECKIN_INTERVAL|^Clusters /m);
+});
+
+test("a longer interval needs the setting if Signalman may not read Fleet's ConfigMap", async () => {
+  const stage = await withInstall(await start());
+  stage.fleetConfig("v0.16.1", "1h");
+  const rules = [{ apiGroups: ["fleet.cattle.io"], resources: ["*"], verbs: ["*"] }];
+  stage.put({ kind: "ClusterRole", metadata: { name: "signalman" }, rules });
+  expect((await stage.doctor()).stdout).toContain("--set env.AGENT_CHECKIN_INTERVAL=1h");
+});
+
 test("a cluster whose redeployed agent never started is offline", async () => {
   const stage = await start("signalman.dev");
   const conditions = [{ type: "Imported", status: "True", lastUpdateTime: "2026-01-04T13:00:56Z" }];

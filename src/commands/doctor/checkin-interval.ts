@@ -1,8 +1,10 @@
 import { formatDuration } from "../../core/fields/duration.ts";
 import { getProvenCheckinMs, getCheckinGapMaxMs } from "../../core/fleet/checkins.ts";
+import { chooseCheckinInterval, fleetConfigMap } from "../../core/fleet/fleet-config.ts";
 import { limits } from "../../core/limits.ts";
 import { formatNameList } from "../../core/message/sentences/names.ts";
 import type { Install } from "../../kubernetes/install/read-install.ts";
+import { resources } from "../../kubernetes/resources.ts";
 import type { DoctorFinding } from "./finding.ts";
 import { isValidCheckinInterval } from "./helm-values.ts";
 import type { FleetObjects } from "./read-fleet.ts";
@@ -20,6 +22,20 @@ export interface CheckinComparison extends Intervals {
   readonly isContradicted: boolean;
   /** The interval that `doctor` uses to detect missed check-ins. */
   readonly expectedMs: number;
+}
+
+/**
+ * The interval that Signalman uses; null if it is not known. `ownMs` is its setting. An install from before the permission for
+ * Fleet's ConfigMap gets that permission with its upgrade.
+ */
+export async function findEffectiveInterval(
+  { ownMs, fleetMs }: Intervals,
+  { install, fleetNamespace }: Omit<InstallContext, "remedies">,
+): Promise<number | null> {
+  if (ownMs === null) return null;
+  const permission = { verb: "get", resource: resources.configMaps, namespace: fleetNamespace, name: fleetConfigMap.name };
+  const isDenied = install?.hasSafeDefaults === true && (await install.permissions.allows(permission)) === false;
+  return chooseCheckinInterval({ ownMs, fleetMs: isDenied ? null : fleetMs });
 }
 
 export function compareCheckins({ records }: FleetObjects, { ownMs, fleetMs }: Intervals, now: number): CheckinComparison {

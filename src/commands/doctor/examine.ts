@@ -2,7 +2,7 @@ import { type PreflightRuleUse, isMutedUse, listAllRuleUses } from "../../core/a
 import type { DnsResolver } from "../../http/resolve.ts";
 import type { Install } from "../../kubernetes/install/read-install.ts";
 import { type UserReader, forbidden } from "../../kubernetes/install/user-reader.ts";
-import { compareCheckins, checkCheckinInterval, setCheckinInterval } from "./checkin-interval.ts";
+import { compareCheckins, checkCheckinInterval, findEffectiveInterval, setCheckinInterval } from "./checkin-interval.ts";
 import { chooseInstall } from "./choose-install.ts";
 import { checkDefaultNotification } from "./default-notification.ts";
 import { checkEgress } from "./egress-findings.ts";
@@ -65,7 +65,10 @@ export async function examineCluster(options: ExamineOptions): Promise<DoctorRep
   const leasesMs = now();
   const ownNamespace = namespace || reader.client.namespace || "default";
   const read = await readFleetObjects(reader, { namespace: ownNamespace, hasOwnKinds, onProgress });
-  const checkins = compareCheckins(read, { ownMs: ownIntervalMs, fleetMs: versions.fleet.checkinIntervalMs }, leasesMs);
+  const { fleetNamespace } = versions;
+  const fleetMs = versions.fleet.checkinIntervalMs;
+  const ownMs = await findEffectiveInterval({ ownMs: ownIntervalMs, fleetMs }, { install, fleetNamespace });
+  const checkins = compareCheckins(read, { ownMs, fleetMs }, leasesMs);
   const fleet = setCheckinInterval(read, checkins.expectedMs);
   const survey = surveyFleet(fleet, { install, namespace, now: now() });
   const gitRepos = survey.gitRepos.map((it) => it.view.gitRepo);
@@ -77,7 +80,7 @@ export async function examineCluster(options: ExamineOptions): Promise<DoctorRep
     ...versions.findings,
     ...running.findings,
     ...(isInstalled && hasOwnKinds ? await checkInstall({ ...options, survey, fleet, install, running }) : []),
-    ...checkCheckinInterval(checkins, { install, remedies, fleetNamespace: versions.fleetNamespace }),
+    ...checkCheckinInterval(checkins, { install, remedies, fleetNamespace }),
     ...checkProductionByDefault(survey, remedies),
     ...chosen.findings,
     ...reportUnreadKinds(fleet, namespace === "" ? ownNamespace : ""),

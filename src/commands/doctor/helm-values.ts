@@ -1,4 +1,5 @@
 import { formatDuration } from "../../core/fields/duration.ts";
+import { chooseCheckinInterval } from "../../core/fleet/fleet-config.ts";
 import { getSourceKind } from "../../core/fleet/helm-op.ts";
 import type { GitRepoRecord } from "../../core/fleet/record.ts";
 import { limits } from "../../core/limits.ts";
@@ -45,7 +46,7 @@ export async function readNeededValues(
     },
     shards.length > 0 && { values: { shards }, why: "Each Fleet shard requires a Signalman shard." },
     checkinIntervalMs !== null &&
-      checkinIntervalMs !== limits.checkinIntervalDefaultMs &&
+      chooseCheckinInterval({ ownMs: limits.checkinIntervalDefaultMs, fleetMs: checkinIntervalMs }) !== checkinIntervalMs &&
       isValidCheckinInterval(checkinIntervalMs) && {
         values: { "env.AGENT_CHECKIN_INTERVAL": formatDuration(checkinIntervalMs) },
         why: "This is the check-in interval of the Fleet agents.",

@@ -125,7 +125,7 @@ describe("it prints no value that the chart or run rejects", () => {
     "a namespace that does not exist": (it) => it.notification("/hook", hookWith("hook, namespace: typo")),
     "a shard's name": (it) =>
       it.gitRepo("fleet-default/b", "https://github.com/acme/b", { labels: { "fleet.cattle.io/shard-ref": "EU_1" } }),
-    "a check-in interval": (it) => it.fleetConfig("v0.16.1", "48h"),
+    "a check-in interval": (it) => it.fleetConfig("v0.16.1", "500ms"),
   };
   test.each(Object.entries(cases))("%s", async (_, arrange) => {
     const stage = await withInstall(await start());

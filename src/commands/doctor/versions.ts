@@ -1,5 +1,5 @@
-import { parseGoDurationMs, toName, toObject, parseJson } from "../../core/fleet/raw-value.ts";
-import { limits } from "../../core/limits.ts";
+import { type FleetConfig, fleetConfigMap, parseFleetConfig } from "../../core/fleet/fleet-config.ts";
+import { toObject } from "../../core/fleet/raw-value.ts";
 import { type OrForbidden, type UserReader, forbidden } from "../../kubernetes/install/user-reader.ts";
 import { readKubernetesVersion } from "../../kubernetes/requirements.ts";
 import { resources } from "../../kubernetes/resources.ts";
@@ -7,9 +7,6 @@ import { type DoctorFinding, createNotCheckedFinding } from "./finding.ts";
 
 /** The minor versions of Fleet 0 that the recordings cover. The README names the same. */
 export const fleetMinors = { oldest: 13, newest: 16 };
-
-/** Fleet's chart writes this ConfigMap. Rancher uses the first namespace, and older installs the second. */
-const fleetConfig = { name: "fleet-controller", namespaces: ["cattle-fleet-system", "fleet-system"] };
 
 export interface VersionSupport {
   /** null if it is not known. */
@@ -36,7 +33,7 @@ export async function readClusterVersions(reader: UserReader): Promise<ClusterVe
   if (config === forbidden || config === null) {
     const unchecked = createNotCheckedFinding(
       "Fleet's version and check-in interval",
-      `get Fleet's ConfigMap ${fleetConfig.name}`,
+      `get Fleet's ConfigMap ${fleetConfigMap.name}`,
     );
     const fleet = { version: null, isSupported: null, checkinIntervalMs: null };
     return { kubernetes, fleet, fleetNamespace: "", findings: [...kubernetesFindings, ...(config === null ? [] : [unchecked])] };
@@ -64,18 +61,10 @@ function createUnsupportedFinding(severity: DoctorFinding["severity"], message: 
   return { severity, code: "UnsupportedVersion", message, commands: [] };
 }
 
-async function readFleetConfig(
-  reader: UserReader,
-): Promise<OrForbidden<{ namespace: string; agentImage: string; checkinIntervalMs: number } | null>> {
-  const { name, namespaces } = fleetConfig;
+async function readFleetConfig(reader: UserReader): Promise<OrForbidden<(FleetConfig & { namespace: string }) | null>> {
+  const { name, namespaces } = fleetConfigMap;
   const found = await Promise.all(namespaces.map((namespace) => reader.get(resources.configMaps, { namespace, name })));
   const configMap = found.find((it) => it !== null && it !== forbidden);
   if (configMap === undefined) return found[0] === forbidden ? forbidden : null;
-  const text = toObject(toObject(configMap)["data"])["config"];
-  const { agentImage, agentCheckinInterval } = toObject(typeof text === "string" ? parseJson(text) : null);
-  return {
-    namespace: namespaces[found.indexOf(configMap)] ?? "",
-    agentImage: toName(agentImage),
-    checkinIntervalMs: parseGoDurationMs(agentCheckinInterval) || limits.checkinIntervalDefaultMs,
-  };
+  return { ...parseFleetConfig(toObject(configMap)), namespace: namespaces[found.indexOf(configMap)] ?? "" };
 }
