@@ -1,6 +1,7 @@
 import { type ProjectOptions, projectObject } from "../../src/core/fleet/project.ts";
 import type { RecordChange, FleetKind } from "../../src/core/fleet/record.ts";
 import { isSameValue } from "../../src/core/fleet/same-record.ts";
+import { readSecretAccess } from "../../src/kubernetes/versions/secret-access.ts";
 import { timestamp } from "../world/fleet-model.ts";
 import type { FleetObjectKind, FleetObjects, WrittenObject } from "../world/fleet-objects.ts";
 import type { KubernetesObject, ObjectInput } from "../world/kubernetes-object.ts";
@@ -22,8 +23,8 @@ export class WatchedObjects implements FleetObjects {
   readonly #nowMs: () => number;
   readonly #uidPrefix: string;
   #counter = 0;
-  /** Most worlds have no files in their Bundles, and omit `contentOf`. */
-  projectOptions: ProjectOptions = {};
+  /** Most worlds have no versions in their Bundles. */
+  projectOptions: ProjectOptions = { readContent: readSecretAccess };
 
   /** Each uid begins with `uidPrefix`, so that one process can watch two sets of objects. */
   constructor(nowMs: () => number, uidPrefix = "u") {

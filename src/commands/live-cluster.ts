@@ -1,7 +1,6 @@
 import { restoreStream } from "../core/delivery/storage/stored-stream.ts";
 import { toAttemptId } from "../core/delivery/stream/receiver-position.ts";
 import type { StreamState } from "../core/delivery/stream/stream.ts";
-import { SecretValueTracker } from "../core/fleet/errors/error-source.ts";
 import type { GitRepoView } from "../core/fleet/git-repo-view.ts";
 import { Inventory } from "../core/fleet/inventory.ts";
 import { projectObject } from "../core/fleet/project.ts";
@@ -15,9 +14,11 @@ import type { KubernetesObject } from "../kubernetes/kubernetes-object.ts";
 import { listEach } from "../kubernetes/list-each.ts";
 import { findMissingKinds } from "../kubernetes/missing-kinds.ts";
 import { resources } from "../kubernetes/resources.ts";
+import { readSecretAccess } from "../kubernetes/versions/secret-access.ts";
 import { fleetKinds, listFleetKinds } from "../kubernetes/watch-fleet.ts";
 import { type GitRepoName, MissingGitRepoError } from "./missing-git-repo-error.ts";
 import { trackWithTombstones } from "../core/reconcile/deleted-bundles.ts";
+import { resumeRedaction } from "../core/reconcile/resume-redaction.ts";
 import { getListScope } from "../kubernetes/list-scope.ts";
 
 /** A GitRepo's current state, and the rollout memory that `run` stored, updated with that state. */
@@ -52,11 +53,10 @@ export class LiveCluster {
     const inventory = new Inventory();
     const deliveries: KubernetesObject[] = [];
     const missing = await findMissingKinds(client, signal);
-    const secretValueTracker = new SecretValueTracker();
     const read = (kind: keyof typeof fleetKinds) => {
       const { resource } = fleetKinds[kind];
       const onItem = (object: unknown) => {
-        const record = projectObject(object, { kind, checkinIntervalMs, secretValueTracker });
+        const record = projectObject(object, { kind, checkinIntervalMs, readContent: readSecretAccess });
         if (record !== null) inventory.apply({ kind: "put", record });
       };
       return listEach(client, { resource, onItem, ...(only && getListScope(kind, only)) }, signal);
@@ -83,6 +83,7 @@ export class LiveCluster {
     if (view === null) throw new MissingGitRepoError({ namespace, name }, this.inventory.gitRepos());
     const stored = findStoredMemory(this.streams, view.gitRepo.uid);
     const memory = stored ?? newMemory();
+    resumeRedaction(this.inventory, view, memory);
     trackWithTombstones({ inventory: this.inventory, view, memory }, undefined, now);
     // An attempt that `run` saw ready was confirmed, even if the restored memory does not show that.
     const attempt = memory.key === null ? null : toAttemptId(memory.key);

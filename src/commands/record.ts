@@ -11,7 +11,7 @@ import { Reflector } from "../kubernetes/reflector.ts";
 import { toResourcePath } from "../kubernetes/resource-path.ts";
 import { listFleetKinds, startReflectors } from "../kubernetes/watch-fleet.ts";
 import { describeClusterError } from "./cluster-problem.ts";
-import { stripObject } from "./record/strip-object.ts";
+import { ObjectStripper } from "./record/strip-object.ts";
 import { type CommandContext, defineCommand } from "./command.ts";
 import { getListScope } from "../kubernetes/list-scope.ts";
 
@@ -69,7 +69,8 @@ async function writeRecording(
     write({ ms: isSynced ? systemClock.now() - startedMs : 0, ...change });
     lines += 1;
   };
-  const reflectors = startReflectors(kinds, ({ kind, resource, secretValueTracker, after }) => {
+  const stripper = new ObjectStripper();
+  const reflectors = startReflectors(kinds, ({ kind, resource, after }) => {
     const seenUids = new Set<string>();
     const { labelSelector, ...address } = getListScope(kind, { namespace: settings.shownNamespace });
     return new Reflector<unknown>({
@@ -79,7 +80,7 @@ async function writeRecording(
       path: toResourcePath(resource, address),
       ...(labelSelector !== undefined && { labelSelector }),
       after,
-      project: (object) => stripObject({ ...(object as object), kind }, secretValueTracker),
+      project: (object) => stripper.strip({ ...(object as object), kind }),
       onChange(change) {
         const isKnown = seenUids.has(change.uid);
         if (change.kind === "put") {
@@ -87,7 +88,7 @@ async function writeRecording(
           writeChange({ type: isKnown ? "MODIFIED" : "ADDED", kind, object: change.record });
         } else {
           seenUids.delete(change.uid);
-          secretValueTracker.delete(change.uid);
+          stripper.delete(change.uid);
           writeChange({ type: "DELETED", kind, object: { kind, metadata: { uid: change.uid } } });
         }
       },

@@ -1,4 +1,3 @@
-import { SecretValueTracker } from "../core/fleet/errors/error-source.ts";
 import { filterByShard } from "../core/fleet/filter-by-shard.ts";
 import { toRecordKind } from "../core/fleet/helm-op.ts";
 import type { FleetChange, FleetObjectKind, FleetRecord, RecordChange } from "../core/fleet/record.ts";
@@ -84,18 +83,17 @@ export function listFleetKinds(excluded: ReadonlyMap<FleetObjectKind, unknown> =
 }
 
 type NamedKind = WatchedKind & { readonly kind: FleetObjectKind };
-type StartedKind = NamedKind & { readonly secretValueTracker: SecretValueTracker; readonly after: Promise<unknown> | undefined };
+type StartedKind = NamedKind & { readonly after: Promise<unknown> | undefined };
 
-/** Starts a reflector for each kind. Clusters are listed first, because they show whose errors may quote `templateValues`. */
+/** Starts a reflector for each kind. Clusters and Bundles are listed first, because they show whose errors may quote a Secret. */
 export function startReflectors<Record>(
   kinds: readonly NamedKind[],
   start: (kind: StartedKind) => Reflector<Record>,
 ): readonly { readonly plural: string; readonly reflector: Reflector<Record> }[] {
-  const secretValueTracker = new SecretValueTracker();
   let after: Promise<unknown> | undefined;
   return kinds.map((it) => {
-    const reflector = start({ ...it, secretValueTracker, after });
-    if (it.kind === "Cluster") after = reflector.synced;
+    const reflector = start({ ...it, after });
+    if (it.kind === "Cluster" || it.kind === "Bundle") after = reflector.synced;
     return { plural: it.resource.plural, reflector };
   });
 }
@@ -124,10 +122,7 @@ export function watchFleet(options: WatchFleetOptions): FleetWatch {
   };
 }
 
-function reflectFleetKind(
-  { kind, resource, isSharded, secretValueTracker, after }: StartedKind,
-  options: WatchFleetOptions,
-): Reflector<FleetRecord> {
+function reflectFleetKind({ kind, resource, isSharded, after }: StartedKind, options: WatchFleetOptions): Reflector<FleetRecord> {
   const { shard, checkinIntervalMs, onFleetChange } = options;
   const report = (change: RecordChange) => onFleetChange(shard === null ? change : filterByShard(change, shard));
   const versions = new BundleContentCache();
@@ -135,10 +130,9 @@ function reflectFleetKind(
     ...getCommonOptions(resource, options),
     after,
     ...(isSharded && shard !== null ? { labelSelector: shard === "" ? `!${shardLabel}` : `${shardLabel}=${shard}` } : {}),
-    project: (object) => projectObject(object, { kind, checkinIntervalMs, secretValueTracker, readContent: versions.get }),
+    project: (object) => projectObject(object, { kind, checkinIntervalMs, readContent: versions.get }),
     onChange(change) {
       if (change.kind === "put") return report({ kind: "put", record: change.record });
-      secretValueTracker.delete(change.uid);
       versions.delete(change.uid);
       report({ kind: "remove", recordKind: toRecordKind(kind), uid: change.uid });
     },

@@ -1,4 +1,3 @@
-import { SecretValueTracker } from "../../core/fleet/errors/error-source.ts";
 import { projectObject } from "../../core/fleet/project.ts";
 import type { RawObject } from "../../core/fleet/raw-value.ts";
 import type { FleetObjectKind, FleetRecord } from "../../core/fleet/record.ts";
@@ -8,6 +7,7 @@ import { type UserReader, forbidden } from "../../kubernetes/install/user-reader
 import type { KubernetesObject } from "../../kubernetes/kubernetes-object.ts";
 import type { KubernetesResource } from "../../kubernetes/resource-path.ts";
 import { resources } from "../../kubernetes/resources.ts";
+import { readSecretAccess } from "../../kubernetes/versions/secret-access.ts";
 import { listFleetKinds } from "../../kubernetes/watch-fleet.ts";
 
 export type ReadKind = FleetObjectKind | "Notification" | "ClusterNotification" | "Delivery";
@@ -65,10 +65,9 @@ export async function readFleetObjects(
       forbiddenKinds.add(kind);
     else isNamespaceOnly = true;
   };
-  const secretValueTracker = new SecretValueTracker();
   const listFleetKind = ({ kind, resource }: ReturnType<typeof listFleetKinds>[number]) =>
     list(kind, resource, (object) => {
-      const record = projectObject(object, { kind, secretValueTracker });
+      const record = projectObject(object, { kind, readContent: readSecretAccess });
       if (record !== null) read.records.push(record);
     });
   // The first kind is Cluster, whose records must come before the others.

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { computeVariant } from "../../core/fleet/version.ts";
-import { stripObject } from "./strip-object.ts";
+import { ObjectStripper } from "./strip-object.ts";
 
 /** As it is written to the file. */
-const recorded = (object: object) => JSON.parse(JSON.stringify(stripObject(object))) as Record<string, unknown>;
+const recorded = (object: object) => JSON.parse(JSON.stringify(new ObjectStripper().strip(object))) as Record<string, unknown>;
 
 const values = { password: "x" };
 const valuesFrom = [{ secretKeyRef: { name: "db", key: "values.yaml" } }];
@@ -12,18 +12,23 @@ test.each([
   [
     "Bundle",
     { resources: [{ content: "secret" }], helm: { values }, targets: [{ name: "t", helm: { values, valuesFrom } }] },
-    { resources: { count: 1 }, helm: { valuesFrom: [{ secretKeyRef: {} }] }, targets: [{ name: "t" }] },
+    { resources: { count: 1, secretAccess: "none" }, helm: { valuesFrom: [{ secretKeyRef: {} }] }, targets: [{ name: "t" }] },
   ],
   [
     "BundleDeployment",
     { helmChartOptions: {}, options: { helm: { repo: "oci://me:x@example.com/shop", version: "1.0.0", values } } },
-    { helmChartOptions: {}, options: { helm: { repo: "oci://example.com/shop", version: "1.0.0", valuesFrom: [] } } },
+    {
+      helmChartOptions: {},
+      valuesHash: "not recorded",
+      options: { helm: { repo: "oci://example.com/shop", version: "1.0.0", valuesFrom: [] } },
+    },
   ],
   [
     "BundleDeployment",
     { deploymentID: "d", options: { keepResources: true }, stagedOptions: { helm: { version: "2.0.0", values } } },
     {
       deploymentID: "d",
+      valuesHash: "not recorded",
       options: { helm: { valuesFrom: [] }, keepResources: true },
       stagedOptions: { helm: { version: "2.0.0", valuesFrom: [] }, variant: computeVariant({ helm: { version: "2.0.0" } }) },
     },

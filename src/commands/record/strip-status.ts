@@ -13,7 +13,7 @@ const plainFields = new Set(
 
 interface StripOptions {
   readonly kind: string;
-  readonly hasSecretValues: boolean;
+  readonly mayQuoteSecret: boolean;
 }
 
 /**
@@ -21,7 +21,7 @@ interface StripOptions {
  * keeps its field names. All other text is omitted: Fleet repeats errors in summary and display fields, on objects that do not
  * show whether their values come from a Secret.
  */
-export function stripStatus(status: unknown, { kind, hasSecretValues }: StripOptions): unknown {
+export function stripStatus(status: unknown, { kind, mayQuoteSecret }: StripOptions): unknown {
   if (status === undefined) return undefined;
   const stripList = (field: string, restore: (entry: RawObject) => RawObject) => {
     const list = toObject(status)[field];
@@ -36,12 +36,12 @@ export function stripStatus(status: unknown, { kind, hasSecretValues }: StripOpt
       const isRead = kind !== "Cluster" && kind !== "ClusterGroup";
       return {
         reason: isRead ? reason : undefined,
-        message: (isRead && sanitizeError(message, hasSecretValues || isAggregated)) || undefined,
+        message: (isRead && sanitizeError(message, mayQuoteSecret || isAggregated)) || undefined,
       };
     }),
     ...stripList("nonReadyStatus", (entry) => {
       const texts = toArray(toObject(entry["summary"])["message"]);
-      const message = texts.map((it) => sanitizeError(it, hasSecretValues || entry["kind"] === "Secret"));
+      const message = texts.map((it) => sanitizeError(it, mayQuoteSecret || entry["kind"] === "Secret"));
       return { summary: { ...keepPlainFields(entry["summary"]), message } };
     }),
     ...stripList("modifiedStatus", ({ patch }) => ({ patch: stripPatchValues(patch) || undefined })),

@@ -3,7 +3,6 @@ import { allowAnyRepository } from "../../core/notification/resolving/repository
 import type { Send } from "../../core/delivery/stream/effect.ts";
 import { readBundleContent } from "../../kubernetes/versions/bundle-versions.ts";
 import { projectObject } from "../../core/fleet/project.ts";
-import { SecretValueTracker } from "../../core/fleet/errors/error-source.ts";
 import { toRecordKind } from "../../core/fleet/helm-op.ts";
 import type { FleetChange, FleetObjectKind } from "../../core/fleet/record.ts";
 import { toEventRelation } from "../../core/message/event-document.ts";
@@ -139,7 +138,6 @@ interface PlayOptions {
 
 async function play({ state, engine, clock, recording, runOnMs, checkinIntervalMs }: PlayOptions): Promise<void> {
   const firstMs = recording.changes[0]?.ms ?? 0;
-  const projectOptions = { secretValueTracker: new SecretValueTracker(), checkinIntervalMs };
   let isSynced = false;
   const moveTo = async (ms: number) => {
     while (clock.nextMs() < ms) {
@@ -158,7 +156,7 @@ async function play({ state, engine, clock, recording, runOnMs, checkinIntervalM
   for (const change of recording.changes) {
     if (!isSynced && change.ms > firstMs + initialMs) await sync(firstMs + initialMs);
     await moveTo(recording.startedMs + change.ms);
-    for (const fleetChange of toFleetChanges(change, projectOptions)) engine.feed({ kind: "fleet", change: fleetChange });
+    for (const fleetChange of toFleetChanges(change, checkinIntervalMs)) engine.feed({ kind: "fleet", change: fleetChange });
     await engine.idle();
   }
   if (!isSynced) await sync(firstMs + initialMs);
@@ -171,8 +169,8 @@ async function play({ state, engine, clock, recording, runOnMs, checkinIntervalM
 }
 
 /** Skips objects that do not belong to Fleet. Of a DELETED object, only the kind and uid matter. */
-function toFleetChanges(change: RecordedChange, projectOptions: Parameters<typeof projectObject>[1]): FleetChange[] {
-  const record = projectObject(change.object, { ...projectOptions, readContent: readBundleContent });
+function toFleetChanges(change: RecordedChange, checkinIntervalMs: number | undefined): FleetChange[] {
+  const record = projectObject(change.object, { checkinIntervalMs, readContent: readBundleContent });
   if (change.type !== "DELETED") return record === null ? [] : [{ kind: "put", record }];
   const { kind, metadata } = (change.object ?? {}) as { kind?: FleetObjectKind; metadata?: { uid?: string } };
   return kind === undefined || metadata?.uid === undefined

@@ -18,6 +18,13 @@ export interface StageTarget {
   readonly clusterSelector?: LabelSelector;
 }
 
+/**
+ * Whether a Bundle's templates can read a Secret. `possible`: they call `lookup`, or cannot be inspected. `throughValues`: they
+ * render values with `tpl`, so values from outside the chart could call `lookup`.
+ */
+export const secretAccesses = ["none", "throughValues", "possible"] as const;
+export type SecretAccess = (typeof secretAccesses)[number];
+
 export interface BundleRecord {
   readonly kind: "Bundle";
   readonly uid: string;
@@ -50,6 +57,10 @@ export interface BundleRecord {
   readonly ownFiles?: string | undefined;
   /** The names of the images that only Jobs and CronJobs have. */
   readonly jobImages?: readonly string[];
+  /** Absent if the Bundle's files were not read. */
+  readonly secretAccess?: SecretAccess;
+  /** The name of these files in deployment ids. Absent until Fleet has processed them, and if they are not in the Bundle. */
+  readonly contentId?: string;
   /** `helm.releaseName`, and the namespace that fleet.yaml names. Each is absent if it is not set, or is a template. */
   readonly releaseName?: string;
   readonly releaseNamespace?: string;
@@ -75,6 +86,9 @@ export interface BundleRecord {
   /** `spec.correctDrift.enabled`. */
   readonly correctsDrift: boolean;
   readonly ready: ConditionRecord | null;
+  /** As for a BundleDeployment. */
+  readonly unredacted?: Partial<Pick<BundleRecord, "ready">>;
+  readonly hasSecretValues?: true;
   readonly shard: string;
 }
 
@@ -133,12 +147,18 @@ export interface BundleDeploymentRecord {
   readonly resourceError: boolean;
   /** The number of entries in `status.nonReadyStatus` other than the one in `resourceMessage`; absent if there are none. */
   readonly otherUnreadyCount?: number;
-  /** Set if the Helm values may come from a Secret, so that errors may quote it (`SecretValueTracker`). */
+  /** The errors that the allowlist changes, without it. `SecretValueFilter` removes this field before the inventory. */
+  readonly unredacted?: Partial<DeploymentErrors>;
+  /** Set if the spec names a Secret. `SecretValueFilter` also sets it unless the bundle is shown to take nothing from one. */
   readonly hasSecretValues?: true;
+  /** Set if it has Helm values from outside the chart. Signalman does not read them. */
+  readonly hasHelmValues?: true;
   /** The number of resources in the release; absent until the agent has counted some. */
   readonly resourceCount?: number;
   readonly shard: string;
 }
+
+export type DeploymentErrors = Pick<BundleDeploymentRecord, "deployed" | "installed" | "monitored" | "ready" | "resourceMessage">;
 
 /** Where a BundleDeployment is, or was. */
 export type DeploymentLocation = Pick<BundleDeploymentRecord, "clusterNamespace" | "clusterName" | "bundleName">;

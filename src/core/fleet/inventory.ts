@@ -1,6 +1,7 @@
 import { CrossNamespaceAdmission } from "./admission.ts";
 import { ChangeLog } from "./change-log.ts";
 import { ClusterNamespaceFilter } from "./cluster-namespaces.ts";
+import { SecretValueFilter } from "./errors/secret-value-filter.ts";
 import { JobIndex } from "./job-index.ts";
 import type { ClusterRecord, FleetRecord, GitRepoRecord, RecordChange } from "./record.ts";
 import type { BundleDeploymentRecord, BundleRecord } from "./bundle-record.ts";
@@ -28,6 +29,7 @@ export class Inventory {
   /** By `namespace/name` of the GitRepo. */
   readonly #byGitRepo = new Map<string, GitRepoObjects>();
   readonly #jobs = new JobIndex();
+  readonly #secretValues = new SecretValueFilter((uid) => this.#records.get(uid));
   readonly #clusterNamespaces = new ClusterNamespaceFilter();
   readonly #admission = new CrossNamespaceAdmission();
   readonly #clusters = new ClusterIndex();
@@ -37,10 +39,19 @@ export class Inventory {
   /** Applies one change and returns the uids of the affected GitRepos, which must be evaluated again. */
   apply(change: RecordChange): ReadonlySet<string> {
     const affected = new Set<string>();
+    for (const filtered of this.#secretValues.filterChange(change)) this.#admit(filtered, affected);
+    return affected;
+  }
+
+  /** See `SecretValueFilter.resumeRedaction`. */
+  resumeRedaction(uid: string): void {
+    for (const change of this.#secretValues.resumeRedaction(uid)) this.#admit(change, new Set());
+  }
+
+  #admit(change: RecordChange, affected: Set<string>): void {
     for (const filtered of this.#clusterNamespaces.filterChange(change, this.getRecord(change))) {
       for (const admitted of this.#admission.filterChange(filtered, this.getRecord(filtered))) this.#apply(admitted, affected);
     }
-    return affected;
   }
 
   /** The record that the change would replace or remove. */

@@ -1,5 +1,7 @@
 import { readCondition } from "./condition.ts";
-import { newDeploymentErrorSource } from "./errors/error-source.ts";
+import { newDeploymentErrorSource, takesValuesFromSecret } from "./errors/error-source.ts";
+import { readErrors } from "./errors/unredacted-errors.ts";
+import { hasHelmValues } from "./helm-values.ts";
 import { getHelmOpName, readSourceName } from "./helm-op.ts";
 import { readModifiedResources } from "./patched-fields.ts";
 import { readMetadata } from "./metadata.ts";
@@ -10,10 +12,7 @@ import { computeVariant } from "./version.ts";
 import { readResourceProblems } from "./resource-problems.ts";
 
 /** A BundleDeployment that belongs to a GitRepo or a HelmOp; null for every other one. */
-export function projectBundleDeployment(
-  object: RawObject,
-  { hasSecretValues }: { readonly hasSecretValues: boolean },
-): BundleDeploymentRecord | null {
+export function projectBundleDeployment(object: RawObject): BundleDeploymentRecord | null {
   const metadata = readMetadata(object);
   if (metadata === null) return null;
   const gitRepoName = readSourceName(metadata.labels);
@@ -25,7 +24,7 @@ export function projectBundleDeployment(
   const nonReady = toArray(status["nonReadyStatus"]).map(toObject);
   const differing = toArray(status["modifiedStatus"]).map(toObject);
   const modified = readModifiedResources(differing);
-  const source = newDeploymentErrorSource(object, hasSecretValues);
+  const resources = { nonReady, differing, isIncomplete: isTrue(status["incompleteState"]) };
   const resourceCount = toNumber(toObject(status["resourceCounts"])["desiredReady"]);
   return {
     kind: "BundleDeployment",
@@ -51,22 +50,33 @@ export function projectBundleDeployment(
     waitingForValues: isTrue(spec["waitingForValues"]) || isTrue(status["waitingForValues"]),
     isReady: isTrue(status["ready"]),
     nonModified: isTrue(status["nonModified"]),
-    deployed: readCondition(status, "Deployed", source),
-    installed: readCondition(status, "Installed", source),
-    monitored: readCondition(status, "Monitored", source),
-    ready: readCondition(status, "Ready", source),
+    ...readErrors((mayQuoteSecret) => {
+      const source = newDeploymentErrorSource(object, mayQuoteSecret);
+      return {
+        deployed: readCondition(status, "Deployed", source),
+        installed: readCondition(status, "Installed", source),
+        monitored: readCondition(status, "Monitored", source),
+        ready: readCondition(status, "Ready", source),
+        ...readResourceProblems(resources, source),
+      };
+    }),
     reportedMs: toArray(status["conditions"]).reduce<number>(
       (newest, it) => Math.max(newest, parseTimeMs(toObject(it)["lastUpdateTime"])),
       0,
     ),
-    ...readResourceProblems({ nonReady, differing, isIncomplete: isTrue(status["incompleteState"]) }, source),
     shard: metadata.shard,
-    ...(hasSecretValues && { hasSecretValues }),
+    ...(takesValuesFromSecret(spec) && { hasSecretValues: true }),
+    ...(hasDeploymentValues(spec) && { hasHelmValues: true }),
     ...(resourceCount > 0 && { resourceCount }),
     ...(modified.length > 0 && { modified }),
     ...(isHelmOp ? readClusterChartVersion(spec) : readStagedVersion(spec)),
     ...(isTrue(toObject(spec["options"])["keepResources"]) && { keepsResources: true }),
   };
+}
+
+/** True if a BundleDeployment's spec gives its chart values, even if only in staged options. */
+export function hasDeploymentValues({ valuesHash, options, stagedOptions }: RawObject): boolean {
+  return hasHelmValues({ valuesHash, targets: [options, stagedOptions] });
 }
 
 /** The cluster's desired version. A paused cluster still runs the previous version, so the staged options take precedence. */

@@ -1,5 +1,6 @@
 import { readCondition } from "./condition.ts";
-import { newErrorSource } from "./errors/error-source.ts";
+import { newErrorSource, takesValuesFromSecret } from "./errors/error-source.ts";
+import { readErrors } from "./errors/unredacted-errors.ts";
 import { getHelmOpName, readSourceName } from "./helm-op.ts";
 import { readGitValuesScope } from "./helm-values.ts";
 import { readMetadata } from "./metadata.ts";
@@ -13,14 +14,14 @@ import { readHeldBackClusters } from "./held-back.ts";
 /** What a Bundle's files show. */
 export type BundleContent = Pick<
   BundleRecord,
-  "versions" | "digests" | "taggedImage" | "isConfiguration" | "below" | "ownFiles" | "jobImages"
+  "versions" | "digests" | "taggedImage" | "isConfiguration" | "below" | "ownFiles" | "jobImages" | "secretAccess"
 >;
 export type BundleContentReader = (bundle: RawObject) => BundleContent;
 
 /** A Bundle that belongs to a GitRepo or a HelmOp; null for other Bundles, which have no commit. */
 export function projectBundle(
   object: RawObject,
-  { readContent, hasSecretValues }: { readonly readContent?: BundleContentReader | undefined; readonly hasSecretValues: boolean },
+  { readContent }: { readonly readContent?: BundleContentReader | undefined },
 ): BundleRecord | null {
   const metadata = readMetadata(object);
   if (metadata === null) return null;
@@ -42,6 +43,7 @@ export function projectBundle(
     ...readUserLabels(metadata.labels),
     ...readSourceLabels(metadata.labels),
     ...readContent?.(object),
+    ...readContentId(status, metadata.generation),
     ...readHelmRelease(spec),
     ...readStageTargets(spec),
     ...(gitValues !== undefined && { gitValues }),
@@ -55,9 +57,22 @@ export function projectBundle(
     heldBack: readHeldBackClusters({ spec, status }),
     desiredReady: toNumber(toObject(status["summary"])["desiredReady"]),
     correctsDrift: isTrue(toObject(spec["correctDrift"])["enabled"]),
-    ready: readCondition(status, "Ready", newErrorSource("bundle", object, hasSecretValues)),
+    ...readErrors((mayQuoteSecret) => ({
+      ready: readCondition(status, "Ready", newErrorSource("bundle", object, mayQuoteSecret)),
+    })),
+    ...(takesValuesFromSecret(spec) && { hasSecretValues: true }),
     shard: metadata.shard,
   };
+}
+
+/** The length of a content's name, which Fleet cuts to fit a label. */
+const contentIdLength = 63;
+
+/** The status has the hash of earlier files until Fleet has processed the spec. */
+function readContentId(status: RawObject, generation: number): Pick<BundleRecord, "contentId"> {
+  const sum = toName(status["resourcesSha256Sum"]);
+  if (sum === "" || toNumber(status["observedGeneration"]) !== generation) return {};
+  return { contentId: `s-${sum}`.slice(0, contentIdLength) };
 }
 
 export function readHelmRelease(spec: RawObject): Pick<BundleRecord, "releaseName" | "releaseNamespace"> {

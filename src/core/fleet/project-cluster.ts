@@ -1,3 +1,4 @@
+import { hasTemplateValues } from "./errors/error-source.ts";
 import { limits } from "../limits.ts";
 import { isComputedNamespace } from "./cluster-namespaces.ts";
 import { readConditionMs } from "./condition.ts";
@@ -33,6 +34,7 @@ export function projectCluster(
     ...readCheckin(status, metadata.creationMs),
     checkinIntervalMs,
     reconnectedMs: 0,
+    ...(hasTemplateValues(toObject(object["spec"])) && { hasTemplateValues: true }),
     ...(isRenamed && { deploymentNamespace }),
   };
 }

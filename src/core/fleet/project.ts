@@ -1,4 +1,3 @@
-import { SecretValueTracker } from "./errors/error-source.ts";
 import { projectBundleDeployment } from "./project-bundle-deployment.ts";
 import { type BundleContentReader, projectBundle } from "./project-bundle.ts";
 import { projectClusterGroup } from "./project-cluster-group.ts";
@@ -9,9 +8,7 @@ import { projectJob } from "./project-job.ts";
 import { type RawObject, toObject } from "./raw-value.ts";
 import type { FleetObjectKind, FleetRecord } from "./record.ts";
 
-type ProjectionContext = ProjectOptions & { readonly hasSecretValues: boolean };
-
-const projections: Readonly<Record<FleetObjectKind, (object: RawObject, context: ProjectionContext) => FleetRecord | null>> = {
+const projections: Readonly<Record<FleetObjectKind, (object: RawObject, options: ProjectOptions) => FleetRecord | null>> = {
   GitRepo: (object) => projectGitRepo(object),
   HelmOp: projectHelmOp,
   Job: projectJob,
@@ -26,9 +23,7 @@ export interface ProjectOptions {
   readonly kind?: FleetObjectKind | undefined;
   /** Fleet's `agentCheckinInterval`, which is in no watched object; absent: Fleet's default. */
   readonly checkinIntervalMs?: number | undefined;
-  /** Tracks, from earlier objects, which errors may quote a Secret. A caller that reads errors must share one for all kinds. */
-  readonly secretValueTracker?: SecretValueTracker | undefined;
-  /** Reads a Bundle's files (kubernetes/versions). Without it, Bundles have no versions. */
+  /** Reads a Bundle's files (kubernetes/versions). Without it, Bundles have no versions, and all errors stay redacted. */
   readonly readContent?: BundleContentReader | undefined;
 }
 
@@ -40,6 +35,5 @@ export function projectObject(object: unknown, options: ProjectOptions = {}): Fl
   const raw = toObject(object);
   const kind = options.kind ?? raw["kind"];
   if (typeof kind !== "string" || !Object.hasOwn(projections, kind)) return null;
-  const hasSecretValues = (options.secretValueTracker ?? new SecretValueTracker()).observe(kind, raw);
-  return projections[kind as FleetObjectKind](raw, { ...options, hasSecretValues });
+  return projections[kind as FleetObjectKind](raw, options);
 }

@@ -121,6 +121,8 @@ export interface ClusterRecord {
   readonly reconnectedMs: number;
   /** Fleet's `agentCheckinInterval`, from Signalman's settings; Fleet's default 15 min if unset. */
   readonly checkinIntervalMs: number;
+  /** Set if it has `templateValues`, which may be secret. */
+  readonly hasTemplateValues?: true;
   /** `status.namespace`, where its BundleDeployments are. Absent if it is the name that Fleet computes. */
   readonly deploymentNamespace?: string;
 }

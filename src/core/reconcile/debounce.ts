@@ -1,5 +1,5 @@
 import type { GitRepoView } from "../fleet/git-repo-view.ts";
-import type { FleetRecord, RecordChange } from "../fleet/record.ts";
+import type { FleetRecord } from "../fleet/record.ts";
 import { isSameValue } from "../fleet/same-record.ts";
 import type { CoreState } from "../state/core-state.ts";
 
@@ -19,7 +19,7 @@ const pauseMaxMs = 1_000;
 interface BundleEvent {
   readonly uid: string;
   readonly before: FleetRecord | undefined;
-  readonly change: RecordChange;
+  readonly after: FleetRecord | undefined;
 }
 
 /** Schedules a verdict after a change of a Bundle or BundleDeployment. A short pause lets one verdict cover many changes. */
@@ -40,8 +40,7 @@ export function debounceEvaluation(
 }
 
 /** The namespace of a healthy object, if the change only gives it the label of another commit. Each cluster has a namespace. */
-function getRelabelledNamespace({ before, change }: BundleEvent): string | undefined {
-  const after = change.kind === "put" ? change.record : undefined;
+function getRelabelledNamespace({ before, after }: BundleEvent): string | undefined {
   if (before === undefined || (after?.kind !== "Bundle" && after?.kind !== "BundleDeployment")) return undefined;
   const isHealthy =
     after.kind === "Bundle"

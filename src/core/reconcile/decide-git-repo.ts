@@ -24,6 +24,7 @@ import { serializeMemory } from "../verdict/tracking/stored-memory.ts";
 import { type RolloutMemory, newMemory } from "../verdict/tracking/memory.ts";
 import { GitRepoEvaluator } from "./git-repo-evaluator.ts";
 import { recordStageHistories, splitHistoriesByStage } from "../active-rules/stage-histories.ts";
+import { resumeRedaction } from "./resume-redaction.ts";
 import { dropTombstones, trackWithTombstones } from "./deleted-bundles.ts";
 import { updateUntargeted } from "./untargeted.ts";
 import { reportUntargeted } from "../reports/apps/untargeted-events.ts";
@@ -122,6 +123,7 @@ export function updateGitRepoMemory(
 ): { view: GitRepoView; memory: RolloutMemory; wakeAtMs: number } {
   const memory = getOrRestoreMemory(state, observed.gitRepo);
   const lost = state.losses.take(observed.gitRepo.uid, now);
+  resumeRedaction(state.inventory, observed, memory);
   trackWithTombstones({ inventory: state.inventory, view: observed, memory }, lost, now);
   const view = addAppNames(state, observed);
   return { view, memory, wakeAtMs: updateUntargeted(state, { view, memory, lost: lost.deployments }, now) };

@@ -44,10 +44,12 @@ function handleRecordChange(state: CoreState, change: RecordChange, now: number)
   const before = state.inventory.getRecord(change);
   if (kind === "Cluster") recordClusterChange(state, { before, change, isRoutine: routineCheckin !== null }, now);
   state.losses.record(change, now);
-  for (const uid of state.inventory.apply(change)) {
+  const affected = state.inventory.apply(change);
+  const after = state.inventory.getRecord(change);
+  for (const uid of affected) {
     state.stageResolvers.applyChange(uid, { before, change });
     if (kind === "GitRepo") handleGitRepoChange(state, uid, now);
-    else if (kind === "Bundle" || kind === "BundleDeployment") debounceEvaluation(state, { uid, before, change }, now);
+    else if (kind === "Bundle" || kind === "BundleDeployment") debounceEvaluation(state, { uid, before, after }, now);
     else if (routineCheckin === null || isAwaitingCheckin(state.memories.get(uid), routineCheckin)) state.toEvaluate.add(uid);
   }
   if (kind === "ClusterGroup") scheduleClusterCheck(state);

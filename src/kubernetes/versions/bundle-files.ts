@@ -83,14 +83,20 @@ export class BundleFiles {
   }
 
   #decode(name: string): string {
-    const { content = "", encoding = "" } = this.#resources.get(name) ?? { content: null };
-    if (typeof content !== "string") throw new Error("the Bundle lacks a file");
-    if (encoding === "") return content;
-    const packed = Buffer.from(content, "base64");
-    const bytes = encoding === "base64" ? packed : gunzipSync(packed, { maxOutputLength: this.#bytesLeft });
+    const resource = this.#resources.get(name);
+    if (resource === undefined) throw new Error("the Bundle lacks a file");
+    const bytes = decodeResource(resource, this.#bytesLeft);
     this.#bytesLeft -= bytes.length;
     return bytes.toString();
   }
+}
+
+/** The bytes of an entry of `spec.resources`. Throws if it is broken, or unpacks to more than `bytesMax`. */
+export function decodeResource({ content = "", encoding = "" }: RawObject, bytesMax: number): Buffer {
+  if (typeof content !== "string") throw new Error("a file of the Bundle has no text");
+  if (encoding === "") return Buffer.from(content);
+  const packed = Buffer.from(content, "base64");
+  return encoding === "base64" ? packed : gunzipSync(packed, { maxOutputLength: bytesMax });
 }
 
 /** Joins the parts to a normalized path, in the form of a Bundle's file names. Parts that are not strings are ignored. */

@@ -21,6 +21,7 @@ import { type Container, readPlainContainers } from "./containers.ts";
 import { readDeclaredCharts } from "./declared-charts.ts";
 import { findKustomization, applyKustomization } from "./kustomize.ts";
 import { isOnlyConfiguration } from "./only-configuration.ts";
+import { readSecretAccess } from "./secret-access.ts";
 import { type Variant, computeVariantDigests } from "./variant-digests.ts";
 
 /** A variant is a combination of chart, kustomize folder and overlays. Variants above this limit show no versions. */
@@ -55,6 +56,7 @@ export function readBundleContent(bundle: RawObject): BundleContent {
   const read = Array.isArray(resources) ? readVariants(spec, resources, name) : readRecordedVariants(toObject(resources));
   const versions = read.versions.filter(([, it]) => it.length > 0).slice(0, variantsMax);
   return {
+    ...readSecretAccess(bundle),
     ...(versions.length > 0 && { versions: Object.fromEntries(versions) }),
     ...(read.digests.length > 0 && { digests: Object.fromEntries(read.digests.slice(0, variantsMax)) }),
     ...validateTaggedImage(toObject(read.taggedImage)),

@@ -1,7 +1,7 @@
 import { hash } from "node:crypto";
 import { expect, test } from "vitest";
 import { workload } from "../../../simulator/world/fleet-tree-of-files.ts";
-import { stripObject } from "../../commands/record/strip-object.ts";
+import { ObjectStripper } from "../../commands/record/strip-object.ts";
 import { type RawObject, toObject } from "../../core/fleet/raw-value.ts";
 import { computeVariant } from "../../core/fleet/version.ts";
 import { readBundleContent } from "./bundle-versions.ts";
@@ -14,7 +14,7 @@ function changedBy(path: string, files: Files, optionsOf: (stage: string) => Raw
   const digestsOf = (all: Files) => {
     const resources = Object.entries(all).map(([name, content]) => ({ name, content }));
     const bundle = { kind: "Bundle", spec: { resources, targets: stages.map(optionsOf) } };
-    expect(readBundleContent(toObject(stripObject(bundle))).digests).toEqual(readBundleContent(bundle).digests);
+    expect(readBundleContent(toObject(new ObjectStripper().strip(bundle))).digests).toEqual(readBundleContent(bundle).digests);
     return stages.map((it) => readBundleContent(bundle).digests?.[computeVariant(optionsOf(it))]);
   };
   const [before, after] = [digestsOf(files), digestsOf({ ...files, [path]: `${files[path] ?? ""}\n# more` })];

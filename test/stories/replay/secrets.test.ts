@@ -5,7 +5,7 @@ import { text } from "node:stream/consumers";
 import { isDeepStrictEqual } from "node:util";
 import { gunzipSync } from "node:zlib";
 import { afterEach, expect, test, vi } from "vitest";
-import { stripObject } from "../../../src/commands/record/strip-object.ts";
+import { ObjectStripper } from "../../../src/commands/record/strip-object.ts";
 import { replayCommand } from "../../../src/commands/replay.ts";
 import { assumeSecretValues } from "../../../src/commands/replay/assumed-secrets.ts";
 import { MemoryDeliveryStore } from "../../../src/commands/replay/memory-delivery-store.ts";
@@ -13,12 +13,13 @@ import { recordedCommitSchema } from "../../../src/commands/replay/recorded-comm
 import { type Recording, readRecording } from "../../../src/commands/replay/recording.ts";
 import { replayRecording } from "../../../src/commands/replay/replay-recording.ts";
 import { eventTypes } from "../../../src/core/event-schema/event-types.ts";
+import { Inventory } from "../../../src/core/fleet/inventory.ts";
+import { readSecretAccess } from "../../../src/kubernetes/versions/secret-access.ts";
 import { projectObject } from "../../../src/core/fleet/project.ts";
 import { isPermanentError } from "../../../src/core/verdict/failures/is-permanent.ts";
 import { sanitizeError } from "../../../src/core/fleet/errors/read-error.ts";
 import { dumpingErrors, quotingErrors } from "../../support/samples/fleet-errors.ts";
 import { recordingsFolder } from "./replayed.ts";
-import { SecretValueTracker } from "../../../src/core/fleet/errors/error-source.ts";
 
 const marker = "zq7Marker";
 const fileOf = (name: string) => resolve(recordingsFolder, name);
@@ -91,7 +92,12 @@ const changed = (recording: Recording, change: (object: unknown) => unknown): Re
   ...recording,
   changes: recording.changes.map((it) => ({ ...it, object: change(it.object) })),
 });
-const recorded = (object: unknown): unknown => JSON.parse(JSON.stringify(stripObject(object)));
+
+/** As `record` writes it. */
+function recorded(recording: Recording): Recording {
+  const stripper = new ObjectStripper();
+  return changed(recording, (it) => JSON.parse(JSON.stringify(stripper.strip(it))));
+}
 
 test.each([
   ["0.16.1-04-job-fails-then-fix", "did not find expected"],
@@ -106,18 +112,28 @@ test.each([
   const outputs = await outputsOf(recording);
   expect(outputs).toContain(stays);
   expect(new RegExp(`.{0,200}${marker}`).exec(outputs.includes(marker) ? outputs : "")?.[0]).toBeUndefined();
-  const again = assumeSecretValues(changed(recording, recorded));
+  const again = assumeSecretValues(recorded(recording));
   expect(JSON.stringify(again.changes.find((it) => JSON.stringify(it).includes(marker)))).toBeUndefined();
   expect(await outputsOf(again)).toBe(outputs);
 });
 
+/** The record that the inventory has of each object, after each of its changes. */
+function listRecords({ changes }: Recording): readonly object[] {
+  const inventory = new Inventory();
+  return changes.map(({ object }) => {
+    const record = projectObject(object, { readContent: readSecretAccess });
+    if (record !== null) inventory.apply({ kind: "put", record });
+    // A recording names no Secret, and a replay reads none.
+    return { ...(record && inventory.getRecord({ kind: "put", record })), secretNames: undefined };
+  });
+}
+
 test("every recorded object gives the same record after it has gone through `record`", async () => {
-  // A recording names no Secret, and a replay reads none.
-  const recordOf = (object: unknown) => ({ ...projectObject(object), secretNames: undefined });
   for (const file of globSync(`${recordingsFolder}/**/*.jsonl.gz`)) {
-    const { changes } = await readRecording(file);
-    const differing = changes.find(({ object }) => !isDeepStrictEqual(recordOf(recorded(object)), recordOf(object)));
-    expect(projectObject(differing && recorded(differing.object)), file).toEqual(projectObject(differing?.object));
+    const recording = await readRecording(file);
+    const [before, after] = [listRecords(recording), listRecords(recorded(recording))];
+    const index = before.findIndex((it, at) => !isDeepStrictEqual(it, after[at]));
+    expect(after[index], file).toEqual(before[index]);
   }
 });
 
@@ -147,6 +163,14 @@ test("a real Fleet's error quotes a Secret's value: `replay` gives field, cause 
   expect(comment).toContain("kubectl get bundledeployments -A --field-selector metadata.name=vals-app -o yaml");
 });
 
+test("a password that a real chart has read with lookup reaches no output, no stored object and no new recording", async () => {
+  const recording = await readRecording(fileOf("beside-gitea/copied.jsonl.gz"));
+  expect(JSON.stringify(recording)).toContain("hunter2");
+  const outputs = await outputsOf(recording);
+  expect(outputs).toMatch(/metadata\.labels: \W+withheld\W+ a valid label must be/);
+  expect(outputs + JSON.stringify(recorded(recording))).not.toMatch(/hunter2|Made Up/);
+});
+
 test("a Cluster's templateValues are withheld: when watched, when recorded, and if a recording cannot show them", async () => {
   const recording = await readRecording(fileOf("beside-gitea/tv.jsonl.gz"));
   const live = changed(recording, (it) =>
@@ -154,8 +178,7 @@ test("a Cluster's templateValues are withheld: when watched, when recorded, and 
       ? { ...(it as object), spec: { templateValues: { note: "MARKERF secret!" } } }
       : it,
   );
-  const fed = new SecretValueTracker();
-  const stripped = changed(live, (it) => stripObject(it, fed));
+  const stripped = recorded(live);
   expect(JSON.stringify(stripped)).not.toContain("MARKERF");
   for (const variant of [live, stripped, assumeSecretValues(recording)]) {
     const outputs = await outputsOf(variant);

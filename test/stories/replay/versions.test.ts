@@ -1,7 +1,7 @@
 import { resolve } from "node:path";
 import { expect, test } from "vitest";
 import { stringify } from "yaml";
-import { stripObject } from "../../../src/commands/record/strip-object.ts";
+import { ObjectStripper } from "../../../src/commands/record/strip-object.ts";
 import { type RecordedChange, readCommits, readRecording } from "../../../src/commands/replay/recording.ts";
 import { type ReplayedRequest, replayRecording } from "../../../src/commands/replay/replay-recording.ts";
 import { type RawObject, toObject } from "../../../src/core/fleet/raw-value.ts";
@@ -92,7 +92,7 @@ test.each([
   const shown = await replayed("beside-gitea/web", bare);
   expect(shown.cells[1]).toBe(`web deployed: chart shop 1.1.0, ${expected} (set in values), Release 1.1.0`);
   expect(shown.items[0]).toContain(`image ${expected.slice(0, -1).replace(":", " ")}\`1\` → \`2\``);
-  expect(await replayed("beside-gitea/web", { ...bare, each: (it) => stripObject(it) })).toEqual(shown);
+  expect(await replayed("beside-gitea/web", { ...bare, each: (it) => new ObjectStripper().strip(it) })).toEqual(shown);
 });
 
 test("web: a chart in git and a tag in fleet.yaml show in the history and in the comment, also after `record`", async () => {
@@ -110,7 +110,7 @@ test("web: a chart in git and a tag in fleet.yaml show in the history and in the
       ],
     }
   `);
-  expect(await replayed("beside-gitea/web", { ...web, each: (it) => stripObject(it) })).toEqual(shown);
+  expect(await replayed("beside-gitea/web", { ...web, each: (it) => new ObjectStripper().strip(it) })).toEqual(shown);
 });
 
 test("web: no tag is shown if a Secret may override it", async () => {

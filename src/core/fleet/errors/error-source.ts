@@ -1,4 +1,3 @@
-import { isPlatformNamespace } from "../platform-namespace.ts";
 import { type RawObject, toArray, toName, toObject, isObjectName } from "../raw-value.ts";
 import type { ErrorSource } from "./read-error.ts";
 
@@ -40,56 +39,4 @@ function referencesSecret(options: RawObject): boolean {
 
 export function hasTemplateValues(clusterSpec: RawObject): boolean {
   return Object.keys(toObject(clusterSpec["templateValues"])).length > 0;
-}
-
-/**
- * Tracks the objects that get secret values, which their errors may quote. The values come from a Secret, or from a Cluster's
- * `templateValues`. Fleet does not show which bundles use `templateValues`, so they count for every bundle on the cluster. Call
- * `observe` for the Clusters before the other kinds.
- */
-export class SecretValueTracker {
-  /**
-   * The uids of the BundleDeployments that get such values, or did until recently. When a commit removes `valuesFrom`, the spec
-   * changes first. The old error stays until the agent updates the status, and the live resources keep the values until it has
-   * applied the commit.
-   */
-  readonly #deployments = new Set<string>();
-  /** The names of the Clusters that have `templateValues`, by namespace. A deleted Cluster stays, as its errors outlive it. */
-  readonly #clusters = new Map<string, Set<string>>();
-
-  /** Call this for each version of an object, in order. Returns true if the object's errors may quote a secret value. */
-  observe(kind: string, object: RawObject): boolean {
-    const [metadata, spec] = [toObject(object["metadata"]), toObject(object["spec"])];
-    if (kind === "BundleDeployment") return this.#observeDeployment(metadata, spec, toObject(object["status"]));
-    const namespace = toName(metadata["namespace"]);
-    if (kind === "Cluster") this.#observeCluster(namespace, toName(metadata["name"]), spec);
-    // Fleet renders a Bundle's values for each cluster, and puts the error on the Bundle.
-    return (
-      kind === "Bundle" &&
-      (takesValuesFromSecret(spec) || [...this.#clusters.keys()].some((it) => it === namespace || isPlatformNamespace(it)))
-    );
-  }
-
-  delete(uid: string): void {
-    this.#deployments.delete(uid);
-  }
-
-  #observeCluster(namespace: string, name: string, spec: RawObject): void {
-    const names = this.#clusters.get(namespace) ?? new Set<string>();
-    if (hasTemplateValues(spec)) this.#clusters.set(namespace, names.add(name));
-    else if (names.delete(name) && names.size === 0) this.#clusters.delete(namespace);
-  }
-
-  #observeDeployment(metadata: RawObject, spec: RawObject, status: RawObject): boolean {
-    const [uid, labels] = [toName(metadata["uid"]), toObject(metadata["labels"])];
-    const clusters = this.#clusters.get(toName(labels["fleet.cattle.io/cluster-namespace"]));
-    if (takesValuesFromSecret(spec) || clusters?.has(toName(labels["fleet.cattle.io/cluster"]))) this.#deployments.add(uid);
-    else if (this.#deployments.has(uid) && isAppliedAndHealthy(spec, status)) this.#deployments.delete(uid);
-    return this.#deployments.has(uid);
-  }
-}
-
-function isAppliedAndHealthy(spec: RawObject, status: RawObject): boolean {
-  const isApplied = spec["deploymentID"] === status["appliedDeploymentID"];
-  return isApplied && toArray(status["conditions"]).every((it) => toObject(it)["status"] === "True");
 }

@@ -60,6 +60,8 @@ interface MutableAssignment {
   key: string;
   /** Identifies the object and its last report of an error in storage; "" if it had none. Unlike `key`, it survives new ids. */
   errorKey: string;
+  /** Identifies the object in storage while a part of its errors is withheld; otherwise "". */
+  redactionKey: string;
   /** A cache of the problem's stored form, so that only changed objects are serialized again. `observeAssignment` clears it. */
   problemRow: ProblemRow | undefined;
 }
@@ -99,6 +101,7 @@ export function newAssignment(): Assignment {
     reportedMs: 0,
     key: "",
     errorKey: "",
+    redactionKey: "",
     problemRow: undefined,
   };
 }
@@ -177,6 +180,10 @@ export function recordAgentReport(assignment: MutableAssignment, reportedMs: num
   assignment.reportedMs = reportedMs;
   assignment.errorKey = errorKey;
   return isNew;
+}
+
+export function recordRedactionKey(assignment: MutableAssignment, key: string): void {
+  assignment.redactionKey = key;
 }
 
 /**

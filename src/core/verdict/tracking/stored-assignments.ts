@@ -1,3 +1,4 @@
+import type { DeploymentLocation } from "../../fleet/bundle-record.ts";
 import { hash } from "node:crypto";
 import { z } from "zod";
 import { limits } from "../../limits.ts";
@@ -17,6 +18,10 @@ export function computeAssignmentKey(...identity: readonly string[]): string {
   return hash("sha1", identity.join(" "), "base64url").slice(0, keyLength);
 }
 
+export function computeRedactionKey({ clusterNamespace, clusterName, bundleName }: DeploymentLocation): string {
+  return computeAssignmentKey(clusterNamespace, clusterName, bundleName);
+}
+
 /**
  * How many commits are stored as possible causes of later problems. Every write includes them, and a GitRepo can have hundreds of
  * bundles. An older change is rarely a cause.
@@ -33,12 +38,13 @@ const stagedValues = ["no", "withLabel", "later", "unconfirmed"] as const;
  * - After a `;` come `givenBy` as an index and the fields of an earlier problem, if they are set (`buildRowSuffix`).
  *
  * For example, `aaaaaabbbbbb,0,1,0,0,rs,rs,,,;0` has two objects that `commits[0]` changed, and that broke after 1,000 ms (`rs`).
- * `errors` joins the `errorKey`s of the problems, and is absent if there are none.
+ * `errors` and `redacted` join the `errorKey`s and `redactionKey`s of the problems. Each is absent if there are none.
  */
 export const storedAssignments = z.object({
   commits: z.array(z.string()),
   rows: z.array(z.string()),
   errors: z.string().optional(),
+  redacted: z.string().optional(),
 });
 type StoredAssignments = z.infer<typeof storedAssignments>;
 
@@ -73,7 +79,7 @@ export function serializeAssignments(memory: RolloutMemory, timer: WakeTimer): S
   const commits = listNewestCauses(memory);
   const findOrAddCommit = (commit: string) => (commits.includes(commit) ? commits.indexOf(commit) : commits.push(commit) - 1);
   const rows = new Map<string, Row>();
-  const errorKeys: string[] = [];
+  const unhealthy: Assignment[] = [];
   // A cache of the last rows without a problem. Most objects have none, and are in one of very few states.
   let healthyRows: readonly HealthyRow[] = [];
 
@@ -99,7 +105,7 @@ export function serializeAssignments(memory: RolloutMemory, timer: WakeTimer): S
   const addUnhealthy = (assignment: Assignment, commit: number, problem: ProblemRow) => {
     const { keys, numbers } = findOrAddRow(assignment, commit, problem);
     keys.push(assignment.key);
-    errorKeys.push(assignment.errorKey);
+    unhealthy.push(assignment);
     // Problems of the same second share the times of the oldest, which is the one that fails the rollout.
     problem.numbers.forEach((it, index) => (numbers[index] = Math.min(it, numbers[index] ?? it)));
   };
@@ -111,11 +117,11 @@ export function serializeAssignments(memory: RolloutMemory, timer: WakeTimer): S
 
   memory.bundles.forEach(add);
   memory.deployments.forEach(add);
-  return { commits, ...formatRows([...rows.values()], errorKeys) };
+  return { commits, ...formatRows([...rows.values()], unhealthy) };
 }
 
-/** Formats as many keys as fit in `rowsBytesMax`. The error keys get the space that the rows leave. */
-function formatRows(rows: readonly Row[], errorKeys: readonly string[]): Omit<StoredAssignments, "commits"> {
+/** Formats as many keys as fit in `rowsBytesMax`. The keys of the problems get the space that the rows leave. */
+function formatRows(rows: readonly Row[], unhealthy: readonly Assignment[]): Omit<StoredAssignments, "commits"> {
   let freeBytes = rowsBytesMax;
   const texts = rows
     .toSorted((one, other) => one.brokenMs - other.brokenMs)
@@ -125,8 +131,13 @@ function formatRows(rows: readonly Row[], errorKeys: readonly string[]): Omit<St
       freeBytes -= fitting.length + state.length;
       return fitting === "" ? [] : [`${fitting},${state}`];
     });
-  const errors = errorKeys.join("").slice(0, Math.max(0, freeBytes - (freeBytes % keyLength)));
-  return { rows: texts, errors: errors || undefined };
+  const joinFitting = (keys: readonly string[]) => {
+    const joined = keys.join("").slice(0, Math.max(0, freeBytes - (freeBytes % keyLength)));
+    freeBytes -= joined.length;
+    return joined || undefined;
+  };
+  const redacted = joinFitting(unhealthy.map((it) => it.redactionKey));
+  return { rows: texts, redacted, errors: joinFitting(unhealthy.map((it) => it.errorKey)) };
 }
 
 /** The last commits that changed anything, oldest first. */

@@ -5,6 +5,7 @@ import { limits } from "../../limits.ts";
 import { WakeTimer } from "../wake-timer.ts";
 import { type RolloutMemory, newMemory } from "./memory.ts";
 import type { StoredHealth } from "./health.ts";
+import type { RestoredMemory } from "./restored-memory.ts";
 import type { ReasonCode } from "../reasons/reason-codes.ts";
 import { restoreAssignments, splitAssignmentKeys, serializeAssignments, storedAssignments } from "./stored-assignments.ts";
 import { parseJson } from "../../fleet/raw-value.ts";
@@ -105,6 +106,7 @@ export function serializeMemory(memory: RolloutMemory): { readonly text: string;
       commits: assignments.commits,
       rows: assignments.rows,
       errors: assignments.errors,
+      redacted: assignments.redacted,
       commitMs: memory.commitMs === memory.startedMs ? undefined : memory.commitMs,
       removed: everywhere || clusters.size === 0 ? undefined : [...clusters.values()],
       removedBundles: bundles.size === 0 ? undefined : [...bundles].sort().slice(0, limits.listedClustersMax),
@@ -142,7 +144,7 @@ export function restoreMemory(text: string): RolloutMemory | null {
   if (!parsed.success) return null;
   const value = parsed.data;
   const { objects, applied, startedMs } = value;
-  const { commitMs = startedMs, everywhere = value.changed, failedJob = null, errors = "" } = objects ?? {};
+  const { commitMs = startedMs, everywhere = value.changed, failedJob = null } = objects ?? {};
   const { ms: firstAppliedMs = Infinity, pollMs } = applied ?? {};
   const empty = newMemory();
   return {
@@ -169,11 +171,17 @@ export function restoreMemory(text: string): RolloutMemory | null {
     firstAppliedPollMs: pollMs ?? Infinity,
     confirmedMs: value.confirmed ? firstAppliedMs : Infinity,
     waits: new Map(Object.entries(value.waits) as [ReasonCode, number][]),
-    restored: {
-      assignments: objects === undefined ? new Map() : restoreAssignments(objects, startedMs),
-      errorKeys: new Set(splitAssignmentKeys(errors)),
-      legacyProblems: restoreLegacyProblems(value),
-    },
+    restored: restoreObjects(value),
+  };
+}
+
+function restoreObjects(value: z.infer<typeof storedSchema>): RestoredMemory {
+  const { objects, startedMs } = value;
+  return {
+    assignments: objects === undefined ? new Map() : restoreAssignments(objects, startedMs),
+    errorKeys: new Set(splitAssignmentKeys(objects?.errors ?? "")),
+    redactionKeys: new Set(splitAssignmentKeys(objects?.redacted ?? "")),
+    legacyProblems: restoreLegacyProblems(value),
   };
 }
 

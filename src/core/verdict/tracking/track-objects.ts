@@ -1,5 +1,6 @@
 import type { GitRepoView } from "../../fleet/git-repo-view.ts";
 import type { BundleDeploymentRecord, BundleRecord } from "../../fleet/bundle-record.ts";
+import { withholdsSecretValue } from "../../fleet/errors/secret-value-filter.ts";
 import { getClusterKey } from "../../fleet/record-key.ts";
 import { isSameValue } from "../../fleet/same-record.ts";
 import {
@@ -7,6 +8,7 @@ import {
   newAssignment,
   recordAgentReport,
   recordHealthyRun,
+  recordRedactionKey,
   recordSymptom,
   observeAssignment,
   getRolloutReach,
@@ -21,7 +23,7 @@ import type { ReadyRule } from "../ready-rule/ready-rule.ts";
 import { type ClusterSubject, isOnlyModified } from "../ready-rule/is-deployed-on-cluster.ts";
 import { isPermanentError } from "../failures/is-permanent.ts";
 import { type RolloutMemory, removeTrackedObject, recordDeploymentCount, recordProgress } from "./memory.ts";
-import { computeAssignmentKey } from "./stored-assignments.ts";
+import { computeAssignmentKey, computeRedactionKey } from "./stored-assignments.ts";
 import { trackAgentResponse, isReportedByAgent, listNewlyCheckedIn, maskStaleReport } from "./track-responses.ts";
 
 // This file copies what Bundles and BundleDeployments show into their assignments (assignment.ts), before each verdict. An
@@ -126,6 +128,7 @@ function trackDeployment(context: TrackingContext, deployment: BundleDeploymentR
   const subject = { deployment, commit: label, reach: getRolloutReach(assignment, deployment, bundle?.heldBack ?? null) };
   const rawViolation = findViolation(rule.cluster, subject);
   recordSymptom(assignment, toSymptom(rawViolation, deployment.otherUnreadyCount));
+  recordRedactionKey(assignment, withholdsSecretValue(deployment) ? computeRedactionKey(deployment) : "");
   const errorKey = isApplyError(rawViolation) ? computeAssignmentKey(name, String(reportedMs)) : undefined;
   // A report that is found after a restart is not a new response of the agent.
   const hasReported = recordAgentReport(assignment, reportedMs, errorKey) && !isFirst;
