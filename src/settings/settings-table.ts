@@ -148,7 +148,6 @@ export const settingsTable = {
     usedBy: ["run", "render", "send", "explain", "board", "replay"],
     description:
       "Fleet's agentCheckinInterval, which determines when a cluster is considered offline. A longer interval in Fleet's ConfigMap takes precedence. Default: 15m.",
-    descriptionFor: { replay: "Fleet's agentCheckinInterval at the time of the recording. Default: 15m." },
   },
   requireSecretLabel: {
     flag: "require-secret-label",

@@ -119,7 +119,7 @@ export interface ClusterRecord {
   readonly isLastSeenEstimated?: true;
   /** The time of the agent's first check-in after it counted as offline (checkins.ts); 0 if that was not seen. */
   readonly reconnectedMs: number;
-  /** Fleet's `agentCheckinInterval`, from Signalman's settings; Fleet's default 15 min if unset. */
+  /** Fleet's `agentCheckinInterval` for this cluster's agent (checkin-intervals.ts). */
   readonly checkinIntervalMs: number;
   /** Set if it has `templateValues`, which may be secret. */
   readonly hasTemplateValues?: true;

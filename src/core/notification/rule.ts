@@ -116,6 +116,8 @@ export interface Rule {
   readonly isFinal?: true;
   /** The tenant's namespace that defined the destination, or changed what it sends. Absent for the platform's destinations. */
   readonly owner?: string;
+  /** Set if a tenant chose the URL of the webhook. For a git host, the account has this flag. */
+  readonly isTenantUrl?: true;
   /** Set if a tenant's override changed a field that is not open to it. The request is then the tenant's own. */
   readonly inheritsNoSecret?: true;
   /** Set for the history of a tenant's GitRepo that has a full grant for its repository. */

@@ -10,8 +10,6 @@ import { findTargetDestination } from "./target-set.ts";
 
 /** The fields that choose the URL of a webhook or of its follow-ups. A preset brings its own, and `remember` fills their paths. */
 const urlFields = ["url", "urlSecretRef", "query", "preset", "followUp", "remember"] as const;
-const tenantUrl = { isTenantUrl: true } as const;
-
 /**
  * Sets `isTenantUrl` if a Notification of a tenant chose where the rule sends. An override that keeps the URL of a
  * ClusterNotification, or repeats it, has not chosen it.
@@ -22,9 +20,9 @@ export function markTenantUrl(rule: Rule, chain: Chain): Rule {
   const listSpecsOf = (levels: Chain) => levels.flatMap((it) => findTargetDestination(it.spec, rule) ?? []);
   const [platform] = listSpecsOf(chain.filter(isClusterWide));
   const own = listSpecsOf(chain.filter((it) => !isClusterWide(it)));
-  if (isWebhook(rule.config)) return own.some((it) => changesWebhookUrl(it, platform)) ? { ...rule, ...tenantUrl } : rule;
+  if (isWebhook(rule.config)) return own.some((it) => changesWebhookUrl(it, platform)) ? { ...rule, isTenantUrl: true } : rule;
   if (rule.account === null || !own.some((it) => changesApiUrl(it, platform))) return rule;
-  return { ...rule, account: { ...rule.account, ...tenantUrl } };
+  return { ...rule, account: { ...rule.account, isTenantUrl: true } };
 }
 
 function changesWebhookUrl({ webhook = {} }: DestinationSpec, platform: DestinationSpec | undefined): boolean {
