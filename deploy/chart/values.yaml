@@ -313,6 +313,7 @@ clusterNotification:
   ## add chat and webhook destinations to `notifications` instead. If gitea.apiUrl or gitlab.apiUrl is set, each Git
   ## host destination without `apiUrl` and `auth` uses that server and its token.
   spec:
+    # `scope` and `announceFailures` are explicit, because the previous Pods also read this object during an upgrade.
     destinations:
       - name: status
         github:

@@ -43,7 +43,7 @@ const plainManifests: Readonly<Record<string, PlainManifest>> = {
     head: `# This role has no rules, so that \`kubectl apply\` revokes the access to all Secrets from an installation that has it.
 # To allow Secrets in a namespace, use secrets-one-namespace.yaml.
 `,
-    adapt: (rendered) => withEmptyList(rendered, "rules").replace(/^ {2}annotations:\n.*all-namespaces.*\n/m, ""),
+    adapt: (rendered) => withEmptyList(rendered, "rules"),
   },
   "deploy/secrets-one-namespace.yaml": {
     templates: ["secrets-one-namespace.yaml"],

@@ -2,7 +2,8 @@ import { execFile } from "node:child_process";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { helm } from "../repository/deploy/chart/render.ts";
+import { beforeSafeDefaults, helm } from "../repository/deploy/chart/render.ts";
+import { root } from "../repository/docs/markdown.ts";
 import { findCommand, saveOwnOverlay } from "../repository/deploy/own-overlay.ts";
 import { startControlPlane } from "./servers/control-plane/start.ts";
 import type { ControlPlane } from "./servers/control-plane/start.ts";
@@ -50,18 +51,33 @@ test("the commands install it in a cluster without the CRDs, can be repeated, an
   await expect.poll(listLeft).not.toContain("signalman");
 });
 
-test("an install from deploy/ loses its broad permissions after the switch", async () => {
-  await shell("kubectl apply -k deploy/");
-  await shell(install);
+async function applyEarlierRelease(): Promise<void> {
+  await shell(`git -C '${root}' archive --prefix=earlier/ ${beforeSafeDefaults} deploy | tar --extract
+    kubectl apply -k earlier/deploy && kubectl wait --for=condition=Established -f deploy/crds`);
   await expect.poll(checkAccess).toEqual(["yes", "yes", "yes"]);
-  await shell(findCommand("kubectl delete -n"));
+}
+
+test.each([install, "kubectl apply -k deploy", "kubectl apply -k deploy --server-side --force-conflicts"])(
+  "deploy/ of 0.6.0 loses its broad permissions with: %s",
+  async (command) => {
+    await applyEarlierRelease();
+    await shell(command);
+    await expect.poll(checkAccess).toEqual(["yes", "no", "no"]);
+  },
+);
+
+test("Helm checks deploy/ of 0.6.0 before it adopts it, and revokes its broad permissions", async () => {
+  await applyEarlierRelease();
+  const adopt = `helm upgrade --install signalman deploy/chart --namespace signalman ${findCommand("--take-ownership --server-side")}`;
+  await expect(shell(adopt)).rejects.toThrow("would create the ClusterNotification");
+  await shell(`${adopt} --set clusterNotification.enabled=true`);
   await expect.poll(checkAccess).toEqual(["yes", "no", "no"]);
 });
 
 test("Helm adopts the install, and keeps its ClusterNotification", async () => {
   await shell(install);
   const uid = await notificationUid();
-  const upgrade = "helm upgrade --install signalman deploy/chart --namespace signalman --set recommended=byApp";
+  const upgrade = "helm upgrade --install signalman deploy/chart --namespace signalman";
   await shell(`${upgrade} ${findCommand("--take-ownership --server-side")}`);
   await shell(`${upgrade} --set logLevel=debug`);
   expect(await notificationUid()).toBe(uid);

@@ -1,7 +1,7 @@
 import { generateKeyPairSync } from "node:crypto";
 import { beforeAll, expect, test } from "vitest";
 import { until } from "../e2e/until.ts";
-import { administrator, apply, clear, isReady, namespace, pods, rolledOut, shell } from "./cluster.ts";
+import { administrator, apply, applyManifests, clear, isReady, namespace, pods, rolledOut, shell } from "./cluster.ts";
 
 /** The content of the Secret `signalman-github-app`. The App need not exist, because GitHub is not reachable. */
 const { privateKey } = generateKeyPairSync("rsa", { modulusLength: 2048 });
@@ -36,7 +36,7 @@ async function writeSecret(stringData: Readonly<Record<string, string>>): Promis
 }
 
 test("if its Secret or one of the keys is missing, it logs which variables are missing, and what to do", async () => {
-  await shell("kubectl apply -k deploy/");
+  await applyManifests();
   await untilLogged(/signalman setup.* registers .*Secret signalman-github-app/);
   const { PRIVATE_KEY: _, ...others } = keys;
   await writeSecret(others);
@@ -59,5 +59,6 @@ test("new Pods log a missing permission, and the old Pods keep running until it 
     kubectl rollout restart deployment/signalman --namespace=${namespace}`);
   await untilLogged(/does not have permission to list bundles\.fleet\.cattle\.io.*roles/);
   expect((await pods()).filter(isReady).map(({ metadata }) => metadata.name)).toEqual(before);
-  await shell(`kubectl apply -k deploy/ && ${rolledOut}`);
+  await applyManifests();
+  await shell(rolledOut);
 });

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Builds the images of this clone and of four releases, and prints their names. A second run reuses the layers of the first.
+# Builds the images of this clone and of two releases, and prints their names. A second run reuses the layers of the first.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 # The releases that releases.ts names.
-releases=(de42d83 6f65138b fc2e82b8 53494d81)
+releases=(de42d83 53494d81)
 
 build() {
   test/node/cluster/build.sh "$1" "$2" >&2

@@ -12,7 +12,7 @@ beforeEach(async () => {
 });
 
 const release = `signalman --namespace=${namespace}`;
-const install = `helm upgrade --install ${release} --create-namespace --wait --set replicas=0,recommended=byApp`;
+const install = `helm upgrade --install ${release} --create-namespace --wait --set replicaCount=0`;
 const deploy = (notifications: readonly object[], flags = "") =>
   shell(`${install} deploy/chart --values=- ${flags}`, { input: JSON.stringify({ notifications }) });
 
@@ -46,10 +46,10 @@ describe.each(["--server-side=true", "--server-side=false"])("with %s", (flag) =
     expect(await added()).toEqual(first);
     const before = await uid();
 
-    await deploy([entry("same"), entry("changed"), entry("new")], `${flag} --set clusterNotification.scope=gitRepo`);
+    await deploy([entry("same"), entry("changed"), entry("new")], `${flag} --set clusterNotification.unchanged=report`);
     expect(await added()).toEqual({ same: plain, changed: plain, new: plain, foreign: plain });
     expect(await uid()).toBe(before);
-    expect(await shell("kubectl get clusternotification deployments --output=jsonpath={.spec..scope}")).toBe("gitRepo");
+    expect(await shell("kubectl get clusternotification deployments --output=jsonpath={.spec..unchanged}")).toBe("report report");
 
     await shell(`helm rollback ${release} --wait`);
     expect(await added()).toEqual(first);
@@ -80,36 +80,15 @@ test("a first install that was rejected works once the entry is corrected", asyn
   expect(await added()).toEqual({ hook: plain });
 });
 
-test.skipIf(!isKnown)("the latest release's reused values work, and entries can be added to them", async () => {
-  await shell(`folder=$(mktemp --directory) && trap 'rm -r "$folder"' EXIT
+test.skipIf(!isKnown).each(["this chart", latest])(
+  "`enabled=false` deletes the object that a hook of %s created",
+  async (chart) => {
+    const installLatest = `folder=$(mktemp --directory) && trap 'rm -r "$folder"' EXIT
     git archive ${latest}:deploy/chart | tar --extract --directory="$folder"
-    ${install} "$folder"`);
-  await shell(`helm upgrade ${release} deploy/chart --reuse-values`);
-  await deploy([entry("hook")], "--reuse-values");
-  expect(await added()).toEqual({ hook: plain });
-});
-
-test("the notes do not count an entry that the upgrade removes", async () => {
-  const suspended = "--set clusterNotification.spec.suspend=true";
-  expect(await deploy([entry("hook")], suspended)).not.toContain("every destination is suspended");
-  expect(await deploy([], suspended)).toContain("every destination is suspended");
-});
-
-test("the notes name each problem with a Secret, and their remedies work as printed", async () => {
-  await shell(`kubectl create secret generic token --namespace=${workspace} --from-literal=other=x`);
-  const webhook = {
-    urlSecretRef: { namespace, name: "slack", key: "url" },
-    auth: { bearer: { secretRef: { namespace: workspace, name: "token", key: "token" } } },
-  };
-  const notes = await deploy([everywhere({ destinations: [{ name: "hook", webhook }] })]);
-  expect(notes.match(/(?<=The Secret )[^:]+/g)).toEqual([
-    'fleet-default/token (used by notifications[0]) has no key "token"',
-    "fleet-default/token (used by notifications[0]) needs a label",
-    "signalman/slack (used by notifications[0]) does not exist",
-    "signalman/slack (used by notifications[0]) needs a label",
-  ]);
-  for (const [command] of notes.matchAll(/(?<=: )kubectl .*/g)) await shell(command);
-  const [flags = ""] = /--reset-then-reuse-values --set 'secrets.*/.exec(notes) ?? [];
-  expect(await shell(`helm upgrade ${release} deploy/chart ${flags}`)).not.toContain("notifications[0]");
-  await shell(`kubectl get secret slack --namespace=${namespace} --as=system:serviceaccount:${namespace}:signalman`);
-});
+    ${install} "$folder" --set recommended=byApp`;
+    await (chart === latest ? shell(installLatest) : deploy([]));
+    expect(await added()).toEqual({});
+    await deploy([], "--set clusterNotification.enabled=false");
+    expect(await shell("kubectl get clusternotifications --output=name")).toBe("");
+  },
+);

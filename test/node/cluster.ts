@@ -55,6 +55,19 @@ export async function apply(...objects: readonly unknown[]): Promise<void> {
   for (const object of objects) await shell("kubectl apply --filename=-", { input: JSON.stringify(object) });
 }
 
+/** Applies deploy/ without the ClusterNotification, whose status would conflict with the tests' own. */
+export async function applyManifests(): Promise<void> {
+  const patch =
+    "{ $patch: delete, apiVersion: signalman.dev/v1alpha1, kind: ClusterNotification, metadata: { name: deployments } }";
+  await apply({ apiVersion: "v1", kind: "Namespace", metadata: { name: workspace } });
+  await shell(
+    `folder=$(mktemp --directory) && trap 'rm -r "$folder"' EXIT
+    cp --recursive deploy "$folder" && cat >"$folder/kustomization.yaml"
+    kubectl apply -k "$folder"`,
+    { input: JSON.stringify({ resources: ["deploy"], patches: [{ patch }] }) },
+  );
+}
+
 /** A client for the API server with all permissions. */
 export async function administrator(): Promise<ApiClient> {
   const path = process.env["KUBECONFIG"] ?? "";

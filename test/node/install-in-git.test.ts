@@ -47,7 +47,7 @@ const message = 'Deployment.apps "web" is invalid: spec.selector: field is immut
 const pages = () => stage.hooks("pagerduty").map(({ body }) => JSON.parse(body) as unknown);
 const inSlack = (text: string) => stage.hooks("slack").filter(({ body }) => body.includes(text));
 
-test("the values install on a cluster without the CRDs, and the notes report nothing as missing", async () => {
+test("the values install on a cluster without the CRDs, and doctor reports no error", async () => {
   expect(await shell("kubectl get crds")).not.toContain("signalman.dev");
   await new Reader("README.md", "Install").runs("docker build");
   const env = { GITHUB_API_URL: stage.gitHubUrl, SLACK_URL: `${stage.receiverUrl}/slack`, ROUTING_KEY: "key" };
@@ -57,9 +57,8 @@ test("the values install on a cluster without the CRDs, and the notes report not
   await shell("kubectl apply --dry-run=server --filename=-", { input: markedYaml("gitrepo") });
   await deploy(helm.values);
   guide.skips("--server-side=false");
-  expect(await guide.runs("helm get notes")).toMatch(
-    /The next commit that Fleet deploys will be reported.*deployments.*pagerduty.*slack/s,
-  );
+  await shell("kubectl wait clusternotifications,notifications --all --all-namespaces --for=condition=Ready");
+  expect(await guide.runs("signalman doctor")).toMatch(/0 errors.*deployments.*pagerduty.*slack/s);
   guide.isDone();
 });
 

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { until } from "../e2e/until.ts";
 import { findCommand, saveOwnOverlay } from "../repository/deploy/own-overlay.ts";
 import { markedYaml } from "../repository/docs/markdown.ts";
-import { apply, holder, isReady, kill, left, namespace, pods, rolledOut, shell } from "./cluster.ts";
+import { apply, applyManifests, holder, isReady, kill, left, namespace, pods, rolledOut, shell } from "./cluster.ts";
 import { Stage } from "./stage.ts";
 import { Rollouts } from "./rollouts.ts";
 
@@ -14,9 +14,9 @@ beforeAll(async () => {
 });
 afterAll(async () => stage?.stop());
 
-test("`kubectl apply -k deploy/` installs it, and a commit status leaves a Pod", async () => {
+test("deploy/ installs it, and a commit status leaves a Pod", async () => {
   await createAppSecret();
-  await shell("kubectl apply -k deploy/");
+  await applyManifests();
   await shell(rolledOut);
   rollouts = await Rollouts.start(stage, ["shop", "pay", "search"]);
   await rollouts.areTold();
@@ -48,7 +48,7 @@ test("a drain evicts one replica at a time, and every commit is reported", async
 });
 
 test("`kubectl delete -k deploy/` removes all of it", async () => {
-  await shell("kubectl delete -k deploy/");
+  await shell("kubectl delete -k deploy/ --ignore-not-found");
   expect(await left()).toEqual([]);
 });
 

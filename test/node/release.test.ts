@@ -103,7 +103,7 @@ test("the guide's install with that label runs the release's image, and a commit
   for (const command of ["npm install", "signalman setup"]) page.skips(command);
   const { fillIn } = page;
   page.fillIn = (block) => `${fillIn(block).trimEnd()} --set commonLabels.team=platform`;
-  expect(await page.runs("helm upgrade --install")).toContain("The next commit that Fleet deploys will be reported.");
+  expect(await page.runs("helm upgrade --install")).toContain("signalman doctor");
   page.isDone();
   expect(new Set((await pods()).map((it) => it.spec.containers[0]?.image))).toEqual(new Set([`${owner}/signalman:${version}`]));
 

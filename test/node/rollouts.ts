@@ -42,7 +42,10 @@ export class Rollouts {
       const events = new Set(this.#stage.hooks(name).map(eventOf));
       const silent = commits.filter((sha) => !events.has(`GitRepoReady ${sha}`)).map((sha) => `${name} ${sha}: no webhook`);
       const shown = commits.map((sha) => [sha, this.#stage.status(name, sha)] as const);
-      return [...silent, ...shown.filter(([, it]) => !it.startsWith("success Deployed")).map((it) => `${name} ${it.join(": ")}`)];
+      return [
+        ...silent,
+        ...shown.filter(([, it]) => !/^success (\w+ )?deployed/i.test(it)).map((it) => `${name} ${it.join(": ")}`),
+      ];
     });
   }
 }

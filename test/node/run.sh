@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# run.sh [FLAGS OF VITEST…]: the whole suite. Installs what it needs, builds the images of four earlier releases and a release of
+# run.sh [FLAGS OF VITEST…]: the whole suite. Installs what it needs, builds the images of two earlier releases and a release of
 # this clone, starts a fresh one-node Kubernetes, runs the tests, and stops it again. Root, on Debian 12.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { until } from "../e2e/until.ts";
-import { apply, get, namespace, pods, rolledOut, shell } from "./cluster.ts";
+import { apply, applyManifests, get, namespace, pods, rolledOut, shell } from "./cluster.ts";
 import { first, imageOf, isKnown, latest } from "./releases.ts";
 import { Stage } from "./stage.ts";
 import { Rollouts } from "./rollouts.ts";
@@ -47,7 +47,7 @@ async function applyRelease(release: string): Promise<void> {
 }
 
 async function update(): Promise<void> {
-  await whileMessagesWait(async () => void (await shell("kubectl apply -k deploy/")));
+  await whileMessagesWait(applyManifests);
   expect(await images()).toEqual(["signalman:0.6.0"]);
 }
 

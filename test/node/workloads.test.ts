@@ -43,8 +43,7 @@ beforeAll(async () => {
     metadata: { name: "signalman-github-app", namespace },
     stringData: stage.secret,
   });
-  await shell(`helm install signalman deploy/chart --namespace=${namespace} --wait \
-    --set replicas=1,clusterNotification.enabled=true,clusterNotification.history=true`);
+  await shell(`helm install signalman deploy/chart --namespace=${namespace} --wait --set replicaCount=1`);
 });
 afterAll(async () => {
   await shell(`kubectl delete namespace ${namespaces} --ignore-not-found

@@ -4,9 +4,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: signalman-secrets
-  {{- /* With this annotation, `doctor` can tell that the access was chosen, and that an upgrade keeps it. */}}
-  {{- $annotations := ternary (dict "signalman.dev/all-namespaces" "true") dict $readsAll }}
-  {{- include "signalman.metadata" (dict "root" . "annotations" $annotations) | nindent 2 }}
+  {{- include "signalman.metadata" (dict "root" .) | nindent 2 }}
 {{- if $readsAll }}
 rules:
   - apiGroups: [""]

@@ -31,7 +31,7 @@ export function loadedGroups(set: readonly string[], selector: object, namespace
   const isSelected = ({ kind, metadata }: Manifest) =>
     kind === "PrometheusRule" &&
     Object.entries(selector).every(([name, value]) => (metadata as { labels?: Record<string, string> }).labels?.[name] === value);
-  const objects = [...render({ set: ["recommended=byApp", ...set], namespace }).values()];
+  const objects = [...render({ set, namespace }).values()];
   return objects.filter(isSelected).flatMap((it) => (it["spec"] as { groups: Group[] }).groups);
 }
 
