@@ -5,6 +5,7 @@ import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { describeSchema, readChartValues, type ValuesSchema } from "../../../../scripts/generate/chart-values.ts";
 import { root } from "../../docs/markdown.ts";
+import { chartDefaults } from "./rancher-form.ts";
 import { chartFolder, helm, render } from "./render.ts";
 
 // test/repository/docs/generated.test.ts fails if the generated parts are stale.

@@ -5,7 +5,7 @@ import { renderInCluster, type StoredObject } from "./in-cluster.ts";
 
 // api-server.test.ts upgrades real releases, and follows the printed steps.
 
-const own = { "meta.helm.sh/release-name": "release-name", "meta.helm.sh/release-namespace": "signalman" };
+const own: object = { "meta.helm.sh/release-name": "release-name", "meta.helm.sh/release-namespace": "signalman" };
 const account = { kind: "ServiceAccount", name: "signalman", namespace: "signalman" };
 const passed = "is installed in the namespace";
 const label = "kubectl label secret pager --namespace fleet-default signalman.dev/secret=true --overwrite";
@@ -16,7 +16,7 @@ function deployment(args: readonly string[], annotations: object = {}): StoredOb
 }
 
 /** A role that can read Secrets, and its binding. Without a namespace, they are cluster-wide. */
-function access(namespace?: string, { name = "signalman-secrets", annotations = own as object, rule = {} } = {}): StoredObject[] {
+function access(namespace?: string, { name = "signalman-secrets", annotations = own, rule = {} } = {}): StoredObject[] {
   const kind = namespace === undefined ? "ClusterRole" : "Role";
   const metadata = { name, annotations, ...(namespace !== undefined && { namespace }) };
   return [
