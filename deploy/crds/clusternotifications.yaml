@@ -398,6 +398,15 @@ spec:
                         enum:
                           - removal
                           - failure
+                      errors:
+                        description: "full sends Fleet's whole error, even to a public repository. allowlist keeps only its resource, field and cause.
+                          Errors that involve a Secret always get the allowlist. Default for git hosts: full if the repository is
+                          private, otherwise allowlist. Default for webhooks: allowlist for commit statuses and issues, otherwise
+                          full."
+                        type: string
+                        enum:
+                          - full
+                          - allowlist
                       order:
                         description: "latest sends only the newest state once the receiver is reachable. every sends all messages in order. Default:
                           latest."
@@ -413,10 +422,11 @@ spec:
                           secrets, in addition to those that control when messages are sent. Default: none, with or without a
                           grant."
                         type: array
-                        maxItems: 67
+                        maxItems: 68
                         items:
                           type: string
                           enum:
+                            - errors
                             - webhook.preset
                             - webhook.channel
                             - webhook.url
@@ -1968,7 +1978,7 @@ spec:
                               message: only one of github, gitea, gitlab, webhook, history may be set; use a separate destination for each
                             - rule: "[has(self.github), has(self.gitea), has(self.gitlab), has(self.webhook), has(self.history)].filter(it, it).size() > 0 ||
                                 has(self.events) || has(self.on) || has(self.__true__) || has(self.when) || has(self.unchanged) ||
-                                has(self.untargeted) || has(self.order) || has(self.suspend)"
+                                has(self.untargeted) || has(self.errors) || has(self.order) || has(self.suspend)"
                               message: a destination requires github, gitea, gitlab, webhook, history, or a field that overrides an inherited destination
                             - rule: "!has(self.github) && !has(self.gitea) && !has(self.gitlab) || !has(self.events) || self.events.all(it, it in
                                 ['GitRepoDeploying', 'GitRepoReady', 'GitRepoFailed', 'GitRepoRolledBack', 'GitRepoWaiting'])"
@@ -2053,6 +2063,15 @@ spec:
                               enum:
                                 - removal
                                 - failure
+                            errors:
+                              description: "full sends Fleet's whole error, even to a public repository. allowlist keeps only its resource, field and cause.
+                                Errors that involve a Secret always get the allowlist. Default for git hosts: full if the
+                                repository is private, otherwise allowlist. Default for webhooks: allowlist for commit statuses
+                                and issues, otherwise full."
+                              type: string
+                              enum:
+                                - full
+                                - allowlist
                             order:
                               description: "latest sends only the newest state once the receiver is reachable. every sends all messages in order. Default:
                                 latest."
@@ -2068,10 +2087,11 @@ spec:
                                 secrets, in addition to those that control when messages are sent. Default: none, with or without
                                 a grant."
                               type: array
-                              maxItems: 67
+                              maxItems: 68
                               items:
                                 type: string
                                 enum:
+                                  - errors
                                   - webhook.preset
                                   - webhook.channel
                                   - webhook.url

@@ -77,7 +77,7 @@ export function repositoryShape(repository: GitHubRepository, urls: GitHubUrls):
     stargazers_count: 0,
     watchers: 0,
     watchers_count: 0,
-    visibility: repository.private ? "private" : "public",
+    visibility: repository.visibility,
     created_at: isoDate(repository.createdMs),
     updated_at: isoDate(pushedMs),
     pushed_at: isoDate(pushedMs),

@@ -94,6 +94,7 @@ const routes: Readonly<Record<string, (call: Call, first: string, second: string
     id: project.id,
     path_with_namespace: project.paths[0],
     default_branch: project.git.defaultBranch,
+    visibility: project.visibility,
     builds_access_level: project.disabled.has("builds") ? "disabled" : "enabled",
   }),
   "GET /repository/branches/*": ({ project }, name) => ({

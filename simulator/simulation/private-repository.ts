@@ -68,7 +68,13 @@ export class PrivateRepository {
   /** Accepts statuses and comments. Destinations do not query history, and nothing else is written without a full grant. */
   get writer(): GitHost {
     const git = { numberPrefix: "#" } as HostedRepository["git"];
-    const hosted = { check: async () => {}, git, statuses: this.#statusPort(), comments: this.#commentPort() };
+    const hosted = {
+      check: async () => {},
+      isPrivate: async () => true,
+      git,
+      statuses: this.#statusPort(),
+      comments: this.#commentPort(),
+    };
     return {
       title: "GitHub",
       expectsAccess: false,

@@ -32,6 +32,7 @@ export interface GitHubOptions {
   readonly about: string;
 }
 
+const repositoryPath = /^\/repos\/acme\/[^/]+$/;
 const statusPath = /^\/repos\/acme\/([^/]+)\/statuses\/(\w+)$/;
 const statusesPath = /^\/repos\/acme\/([^/]+)\/commits\/(\w+)\/status$/;
 const commentsPath = /^\/repos\/acme\/([^/]+)\/issues\/(\d+)\/comments$/;
@@ -111,6 +112,7 @@ export class SimulatedGitHub {
     if (refusal !== null) return refusal;
     const denial = denialOf(fault) ?? this.#unknownCommit(call);
     if (denial !== null) return denial;
+    if (repositoryPath.test(call.path)) return answer(200, { private: true, visibility: "private" });
     return answer(200, this.#checkRuns.list(call) ?? this.#deployments.list(call) ?? this.#page(call));
   }
 

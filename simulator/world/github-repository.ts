@@ -39,7 +39,7 @@ export class GitHubRepository {
   readonly id: number;
   owner: GitHubAccount;
   name: string;
-  readonly private: boolean;
+  visibility: "private" | "internal" | "public";
   readonly defaultBranch: string;
   readonly createdMs: number;
   readonly history: GitHistory;
@@ -59,12 +59,17 @@ export class GitHubRepository {
     this.id = options.id;
     this.owner = options.owner;
     this.name = options.name;
-    this.private = options.private;
+    this.visibility = options.private ? "private" : "public";
     this.defaultBranch = options.defaultBranch;
     this.history = options.history;
     this.createdMs = surroundings.now();
     this.#git = options.git;
     this.#surroundings = surroundings;
+  }
+
+  /** True for an internal repository too. */
+  get private(): boolean {
+    return this.visibility !== "public";
   }
 
   /** `owner/name`. */

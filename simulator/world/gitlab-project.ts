@@ -72,6 +72,7 @@ export class GitLabProject {
   readonly id = 42;
   /** The current path first, then the previous ones. */
   readonly paths: string[];
+  visibility: "private" | "internal" | "public" = "private";
   readonly git: GitRepository;
   readonly pipelines: { readonly id: number; readonly sha: string; readonly ref: string }[] = [];
   readonly jobs: Job[] = [];

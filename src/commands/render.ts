@@ -16,8 +16,9 @@ export const renderCommand = defineTestMessageCommand("render", async (call) => 
   const { tests, stdout, printNote } = call;
   let exitCode = 0;
   for (const test of tests) {
-    const { requests, skipReason, failure } = await renderTestMessage(test, call);
+    const { requests, skipReason, assumptions, failure } = await renderTestMessage(test, call);
     for (const request of requests) stdout.write(formatOutput(request, test, call));
+    for (const it of assumptions) printNote(`${formatRuleTitle(test.rule)}: ${it}`);
     if (skipReason !== "") printNote(`${formatRuleTitle(test.rule)} sends nothing: ${toOneLine(skipReason)}`);
     if (failure === null) continue;
     printNote(`${formatRuleTitle(test.rule)}: ${toOneLine(failure.reason)} [${getFailureCode(failure)}]`);

@@ -1,4 +1,9 @@
-import { formatAnnouncement, isUpdatedAnnouncement, updateAnnouncement } from "../core/message/comment/announcement.ts";
+import {
+  formatAnnouncement,
+  isUpdatedAnnouncement,
+  stripAnnouncementCause,
+  updateAnnouncement,
+} from "../core/message/comment/announcement.ts";
 import { type ReportedFailures, showsOpenFailure, addReportedFailures, embedReportedFailures } from "./reported-failures.ts";
 import type { OwnComment } from "../ports/git-host.ts";
 import {
@@ -49,8 +54,11 @@ export async function refreshAnnouncement(
   if (!isResolving && !isUpdatedAnnouncement(body)) return;
   const updated = context.comments.sanitizeBody(updateAnnouncement(body, update));
   if (hashCommentBody(updated) === hashCommentBody(body)) return;
+  // The cause was written for the visibility that the repository had at that time.
+  const withoutCause = stripAnnouncementCause(updated);
+  const keepsCause = withoutCause === updated || ((await update.mayShowErrors?.()) ?? true);
   beginAnnouncementWrite(update);
-  await context.comments.edit(id, buildCommentWrite(update, updated));
+  await context.comments.edit(id, buildCommentWrite(update, keepsCause ? updated : withoutCause));
 }
 
 /** Whatever the result of the write, the next attempt must read the conversation again. */

@@ -3,7 +3,7 @@ import type { Repository } from "../core/git/relation.ts";
 import type { CommentRow } from "../core/message/comment/comment-row.ts";
 import type { NamedPullRequest } from "../core/message/message.ts";
 import type { PullRequestCommentConfig } from "../core/notification/rule.ts";
-import type { Attempt, SlotMemory } from "./destination.ts";
+import type { Attempt, DestinationIo, SlotMemory } from "./destination.ts";
 import { type RepositoryFingerprint, appendFingerprint } from "./repository-fingerprint.ts";
 import { type ReportedFailures, addReportedFailures, embedReportedFailures } from "./reported-failures.ts";
 import type { HostComments, CommentWrite } from "../ports/git-host.ts";
@@ -32,6 +32,7 @@ export interface CommentUpdate {
   readonly targets: readonly string[];
   readonly body: string;
   readonly memory: SlotMemory;
+  readonly mayShowErrors: DestinationIo["mayShowErrors"];
   /**
    * `isWrite`: a write has started, so after an error the comment's content may be unknown. `lastKnown`: the cached value that is
    * still valid if that write is rejected.

@@ -10,6 +10,7 @@ import { formatMarkName } from "../core/destination/kinds.ts";
 import { truncate } from "../core/text/truncate.ts";
 import type { StatusTemplateContext } from "../core/event-schema/event-data.ts";
 import { toOneLine } from "../core/text/one-line.ts";
+import { isTemplate } from "../core/template/is-template.ts";
 import { renderField } from "../core/template/render-field.ts";
 import { type CommitMark, markCommits, noMark, buildRolloutLink, type MarkContent, type MarkBatch } from "./commit-marks.ts";
 import { formatStatusContext } from "../core/destination/status-context.ts";
@@ -20,6 +21,10 @@ import type { HostStatus } from "../ports/git-host.ts";
 
 /** Commit statuses. `listStatusWrites` chooses the status for each commit, and `markCommits` writes them. */
 export const commitStatusDestination: Destination<CommitStatusConfig> = {
+  getContent({ message, config }) {
+    if ([config.description, config.targetUrl].some(isTemplate)) return message;
+    return listStatusWrites(message, config).map((it) => it.description);
+  },
   async apply(attempt, io, signal): Promise<SendOutcome> {
     const { message, stream, config, instance } = attempt;
     const statusName = formatMarkName(config, message);

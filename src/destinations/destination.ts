@@ -25,7 +25,12 @@ export interface DestinationIo<Hosted extends HostedRepository = HostedRepositor
   /** `send` has none, because a test message must not be recorded as a rollout. */
   readonly histories?: HistoryStore;
   /** The rows for the pull request from all streams of this Notification × destination. */
-  getRows(pullRequest: NamedPullRequest): readonly CommentRow[];
+  getRows(pullRequest: NamedPullRequest): readonly CommentRow[] | Promise<readonly CommentRow[]>;
+  /**
+   * Whether an error that was read back from the host may be written again. Absent if it always may. The message and the rows
+   * need no such check (withhold-errors.ts).
+   */
+  readonly mayShowErrors?: () => Promise<boolean>;
 }
 
 /** This process's cache for a slot: a fingerprint of the last acknowledged content, or null if it must be read from the host. */
@@ -69,4 +74,9 @@ export interface Instance {
 /** A destination is one idempotent function, which delivers the message and returns the outcome. */
 export interface Destination<Config extends DestinationConfig, Hosted extends HostedRepository = HostedRepository> {
   apply(attempt: Attempt<Config>, io: DestinationIo<Hosted>, signal: AbortSignal): Promise<SendOutcome>;
+  /**
+   * The texts that `apply` would take from the message; by default the whole message. They are only compared, so that an error
+   * that is not shown costs no request for the repository's visibility.
+   */
+  getContent?(attempt: Attempt<Config>): object;
 }

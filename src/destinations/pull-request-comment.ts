@@ -12,6 +12,7 @@ import { withSettledSlot } from "./settled-slot.ts";
 import { joinDeliveryNotes } from "./delivery-notes.ts";
 import { buildRepositoryFingerprint } from "./repository-fingerprint.ts";
 import { createTemplateFailure } from "./render-or-park.ts";
+import { VisibilityPendingError } from "./repository-visibility.ts";
 import { getWriterKey } from "./writer-key.ts";
 import type { HostFailure } from "../ports/git-host.ts";
 import type { CommentContext } from "./comment-update.ts";
@@ -24,6 +25,8 @@ import { commentOutcomeEvents, reconcileComment } from "./reconcile-comment.ts";
  * edited when the failure is resolved.
  */
 export const commentDestination: Destination<PullRequestCommentConfig> = {
+  // Every text comes from the rows.
+  getContent: () => [],
   async apply(attempt, io, signal): Promise<SendOutcome> {
     const { repository, message } = attempt;
     // A success, failure or rollback opens the repository even without pull requests. The list is also empty if we have no access
@@ -72,16 +75,18 @@ async function writeComment(context: CommentContext, io: DestinationIo): Promise
   const announcementMarker = buildCommentMarker({ ...writer, destination: `${destination}/failure` });
   const slot = `comment ${getRepositoryKey(repository)} ${pullRequest.number} ${marker} ${getWriterKey(rule)}`;
   return await withSettledSlot(io, slot, async (memory) => {
-    const rows = io.getRows(pullRequest);
     // `reconcileComment` updates `progress` before each write, so that the catch block can tell what the failed request was.
     const progress = { isWrite: false, lastKnown: memory.get() };
     try {
+      const rows = await io.getRows(pullRequest);
       const targets = rule.targets.targets.map((it) => it.name);
       const body = renderComment(attempt.config, { marker, rows, targets, pullRequest, installation: rule.installation });
       const fingerprint = buildRepositoryFingerprint(getRepositoryKey(repository), rows);
-      await reconcileComment({ context, marker, announcementMarker, fingerprint, rows, targets, body, memory, progress }, io);
+      const content = { marker, announcementMarker, fingerprint, rows, targets, body };
+      await reconcileComment({ ...content, context, memory, progress, mayShowErrors: io.mayShowErrors }, io);
       return { kind: "delivered" };
     } catch (error) {
+      if (error instanceof VisibilityPendingError) return error.outcome;
       if (error instanceof TemplateError) return createTemplateFailure("pullRequestComment.body", `failed at ${error.message}`);
       const failure = io.host.classifyError(error, io.now());
       const outcome = toHostOutcome(failure, progress);

@@ -19,6 +19,13 @@ interface DryRunOptions {
 export class DryRunHosts {
   readonly #github = new DryRunGitHub();
   readonly #server = new DryRunServer();
+  #hasAssumedPrivate = false;
+
+  /** A note for the user if a request depends on the visibility of a repository, which a dry run cannot read. */
+  listAssumptions(): readonly string[] {
+    if (!this.#hasAssumedPrivate) return [];
+    return ["the errors are shown as for a private repository. Any other gets them as with errors: allowlist."];
+  }
 
   getHost(account: HostAccount | null, { getOwnUrls, onWrite }: DryRunOptions): GitHost {
     const name = getAccountHostName(account);
@@ -29,13 +36,17 @@ export class DryRunHosts {
       readSecret: async () => maskedSecret,
       now: () => 0,
     })(account);
+    const isPrivate = async () => {
+      this.#hasAssumedPrivate = true;
+      return true;
+    };
     return {
       ...host,
       async open(repository, signal) {
         const hosted = await host.open(repository, signal);
         // The changed files are unknown. An empty list would mean that the commit changed nothing.
         const git: HostGit = { ...hosted.git, diff: async () => null, withCache: () => git };
-        return { ...hosted, git };
+        return { ...hosted, git, isPrivate };
       },
     };
   }

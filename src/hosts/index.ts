@@ -6,6 +6,7 @@ import type { Attempt, Destination, DestinationIo } from "../destinations/destin
 import { historyDestination } from "../destinations/history.ts";
 import { commentDestination } from "../destinations/pull-request-comment.ts";
 import { webhookDestination } from "../destinations/webhook.ts";
+import { applyWithErrorPolicy } from "../destinations/withhold-errors.ts";
 import { giteaAdapter } from "./gitea/gitea.ts";
 import { checkRunDestination } from "./github/check-run.ts";
 import { deploymentDestination } from "./github/deployment.ts";
@@ -42,5 +43,5 @@ export async function sendToDestination(
 ): Promise<SendOutcome> {
   const { config } = attempt.rule;
   const destination = destinations[config.type] as Destination<DestinationConfig>;
-  return await destination.apply({ ...attempt, config }, io, signal);
+  return await applyWithErrorPolicy(destination, { attempt: { ...attempt, config }, io }, signal);
 }

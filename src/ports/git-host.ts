@@ -21,6 +21,8 @@ export interface GitHost<Hosted extends HostedRepository = HostedRepository> {
 export interface HostedRepository {
   /** Rejects if the repository is missing or hidden. A 404 for an object in the repository does not prove that. */
   check(): Promise<void>;
+  /** True if only people who were given access can read the repository. Always makes a request. False if the host does not say. */
+  isPrivate(): Promise<boolean>;
   readonly git: HostGit;
   readonly statuses: HostStatuses;
   readonly comments: HostComments;

@@ -14,6 +14,8 @@ import { parseRepository } from "../../core/git/parse-repository.ts";
 export interface RenderResult {
   readonly requests: readonly ShownRequest[];
   readonly skipReason: string;
+  /** What the requests depend on, although it could not be read. */
+  readonly assumptions: readonly string[];
   /** Why a request could not be made; null if nothing went wrong. */
   readonly failure: Extract<SendOutcome, { kind: "park" | "retry" | "unknown" }> | null;
 }
@@ -32,13 +34,15 @@ export function getFailureCode(failure: NonNullable<RenderResult["failure"]>): s
 /** The requests of all steps of a test message. */
 export async function renderTestMessage(test: TestMessage, options: RenderTestOptions): Promise<RenderResult> {
   const skipReason = explainSkip(test);
-  if (skipReason !== "") return { requests: [], skipReason, failure: null };
+  if (skipReason !== "") return { requests: [], skipReason, assumptions: [], failure: null };
   const requests: ShownRequest[] = [];
-  const outcome = await runTestSteps(test, (step) => renderTestStep(step, options, requests));
+  const hosts = new DryRunHosts();
+  const outcome = await runTestSteps(test, (step) => renderTestStep(step, { ...options, hosts }, requests));
   const wroteNothing = outcome.kind === "delivered" && requests.length === 0;
   return {
     requests,
     skipReason: wroteNothing ? `there is nothing to write for ${test.message.event}` : "",
+    assumptions: hosts.listAssumptions(),
     failure: outcome.kind === "delivered" ? null : outcome,
   };
 }
@@ -46,12 +50,12 @@ export async function renderTestMessage(test: TestMessage, options: RenderTestOp
 /** Performs a step with I/O that adds each write to `requests` and sends nothing. */
 export async function renderTestStep(
   step: TestMessage,
-  options: RenderTestOptions,
+  options: RenderTestOptions & { readonly hosts?: DryRunHosts },
   requests: ShownRequest[],
 ): Promise<SendOutcome> {
   const io = createDryRunIo({
     slots: new SlotMemories(),
-    hosts: new DryRunHosts(),
+    hosts: options.hosts ?? new DryRunHosts(),
     settings: options.settings,
     account: step.rule.account,
     onRequest: (request) => requests.push(step.thread === undefined ? request : { ...request, isFollowUp: true }),

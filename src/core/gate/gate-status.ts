@@ -1,7 +1,7 @@
 import { buildFailureSentence } from "../message/sentences/failure-sentence.ts";
-import type { CommitResult, GateStatus } from "../message/message.ts";
+import type { CommitResult, GateStatus, PreparedStatus } from "../message/message.ts";
 import { shortenSha } from "../message/sentences/names.ts";
-import { type CommitState, toCommitState } from "../message/status/status-description.ts";
+import { getPublicDescription, prepareStatus } from "../message/public/prepared-status.ts";
 import { formatDuration } from "../fields/duration.ts";
 import { getHealthyForMs, getUnreadyGraceMs } from "./gate-durations.ts";
 import { type Gate, type GateCheck, announcedSlackMs, describeTimerInterruption } from "./gate.ts";
@@ -23,37 +23,39 @@ const showsClockTimeFromMs = 60_000;
  * The status of Fleet's current commit. It shows no progress, so that a healthy commit costs three writes. Hosts truncate the
  * text, so the time or the cause comes first.
  */
-export function buildCurrentGateStatus(gate: Gate, check: GateCheck): CommitState {
+export function buildCurrentGateStatus(gate: Gate, check: GateCheck): PreparedStatus {
   const { passed, announcedMs } = gate;
   const { rule, rollout, observation } = check;
   const duration = formatDuration(getHealthyForMs(rule));
   const clusters = `${rollout.clusters.total}/${rollout.clusters.total} clusters`;
-  if (passed[rollout.key.commit] === "running") return toCommitState("success", { prefix: formatGatePassed(duration, clusters) });
+  if (passed[rollout.key.commit] === "running") return prepareStatus("success", { prefix: formatGatePassed(duration, clusters) });
   // A failed rollout fails the gate unless its commit still counts as deployed, as when only a further Job has failed.
-  if (rollout.phase === "failed" && gate.deployedCommit === "") return toCommitState("failure", buildFailureSentence(rollout));
+  if (rollout.phase === "failed" && gate.deployedCommit === "") return prepareStatus("failure", buildFailureSentence(rollout));
   if (observation.missedCheckinNames.length > 0)
-    return toCommitState("pending", {
+    return prepareStatus("pending", {
       prefix: "Timer stopped: a cluster is not checking in",
       names: observation.missedCheckinNames,
     });
   if (observation.unmonitored !== undefined)
-    return toCommitState("pending", {
+    return prepareStatus("pending", {
       prefix: unmonitoredTexts[observation.unmonitored.cause],
       names: observation.unmonitored.names,
     });
   const hasAnnouncedTime = announcedMs !== 0;
-  if (!hasAnnouncedTime)
-    return toCommitState("pending", {
-      prefix: describeTimerInterruption(gate, check) ?? `Waiting for the commit to be healthy on every cluster for ${duration}`,
-    });
+  if (!hasAnnouncedTime) {
+    const problem = describeTimerInterruption(gate, check);
+    if (problem === undefined)
+      return prepareStatus("pending", { prefix: `Waiting for the commit to be healthy on every cluster for ${duration}` });
+    return { state: "pending", description: problem.description, publicDescription: getPublicDescription(problem) };
+  }
   const prefix =
     getHealthyForMs(rule) < showsClockTimeFromMs
       ? `Waiting for all clusters to stay healthy for ${duration} and for their agents to check in`
       : `Passes by ${formatNextMinute(announcedMs + announcedSlackMs + observation.checkinMaxMs)} if ${clusters} stay healthy (${duration})`;
   const restart = gate.setback;
-  if (restart?.commit !== rollout.key.commit) return toCommitState("pending", { prefix });
+  if (restart?.commit !== rollout.key.commit) return prepareStatus("pending", { prefix });
   const remedy = restart.wasDip && getUnreadyGraceMs(rule) === 0 ? " by an unready Pod; see unreadyGrace" : "";
-  return toCommitState("pending", {
+  return prepareStatus("pending", {
     prefix: `${prefix}. Restarted ${restart.count === 1 ? "once" : `${restart.count} times`}${remedy}`,
   });
 }
@@ -70,7 +72,7 @@ export function buildReplacedGateStatus(
 ): GateStatus & Pick<CommitResult, "result"> {
   const current = shortenSha(rollout.key.commit);
   const buildRevoked = (text: string) =>
-    ({ sha, overwrites: "anything", ...toCommitState("failure", { prefix: text }) }) as const;
+    ({ sha, overwrites: "anything", ...prepareStatus("failure", { prefix: text }) }) as const;
   if (passed[sha] === "rolledBack")
     return { ...buildRevoked(`${verdictTexts.rolledBack.label} to ${current}`), result: "rolledBack" };
   if (passed[sha] === "ill")
@@ -81,6 +83,6 @@ export function buildReplacedGateStatus(
     sha,
     overwrites,
     result: "leftBehind",
-    ...toCommitState("error", { prefix: `Replaced by ${current} before the gate passed` }),
+    ...prepareStatus("error", { prefix: `Replaced by ${current} before the gate passed` }),
   };
 }

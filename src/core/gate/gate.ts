@@ -1,3 +1,4 @@
+import type { GateProblemText } from "./problem-text.ts";
 import { z } from "zod";
 import { limits } from "../limits.ts";
 import type { Rule } from "../notification/rule.ts";
@@ -105,10 +106,11 @@ function countsAsDeployed(gate: Gate, { rollout, observation }: GateCheck, now: 
 /**
  * The status text that explains why the healthy time restarted or stopped. The text is kept during a crash loop's healthy phases.
  */
-export function describeTimerInterruption(gate: Gate, { rule, rollout }: GateCheck): string | undefined {
+export function describeTimerInterruption(gate: Gate, { rule, rollout }: GateCheck): GateProblemText | undefined {
   const { setback, dips, time } = gate;
-  if (setback?.commit === rollout.key.commit && isRecovering(gate, rule)) return setback.description;
-  return time.countedMs < getSeriesEndMs(gate, rule) ? dips?.description : undefined;
+  if (setback?.commit === rollout.key.commit && isRecovering(gate, rule)) return setback;
+  if (dips?.description === undefined || time.countedMs >= getSeriesEndMs(gate, rule)) return undefined;
+  return { description: dips.description, publicDescription: dips.publicDescription };
 }
 
 function newTimerState(

@@ -1,4 +1,4 @@
-import { toCommitState } from "../message/status/status-description.ts";
+import { prepareStatus } from "../message/public/prepared-status.ts";
 import type { GateObservation } from "./observation.ts";
 import { parseBundleCause } from "../message/sentences/cause-text.ts";
 import { uncapitalize } from "../text/letter-case.ts";
@@ -9,11 +9,21 @@ const problemLabels: Readonly<Record<string, string>> = {
   Modified: uncapitalize(verdictTexts.edited.label),
 };
 
+/** The texts of a `PreparedStatus`. Releases up to 0.6.0 stored no `publicDescription`. */
+export interface GateProblemText {
+  readonly description: string;
+  readonly publicDescription?: string | undefined;
+}
+
 /** A status text about the first problem, such as `Timer restarted, not ready: berlin: shop-web: the cause`. */
-export function describeGateProblem(prefix: string, { problems }: GateObservation): string {
+export function describeGateProblem(prefix: string, { problems }: GateObservation): GateProblemText {
   const [first] = problems;
-  if (first === undefined) return `${prefix}: a bundle may have been unhealthy while it was not watched`;
+  if (first === undefined) {
+    const description = `${prefix}: a bundle may have been unhealthy while it was not watched`;
+    return { description, publicDescription: description };
+  }
   const names = [...new Set(problems.map((it) => it.cluster))];
   const sentence = { prefix: `${prefix}, ${problemLabels[first.code] ?? "unhealthy"}`, names, cause: parseBundleCause(first) };
-  return toCommitState("pending", sentence).description;
+  const { description, publicDescription } = prepareStatus("pending", sentence);
+  return { description, publicDescription };
 }

@@ -7,6 +7,7 @@ export const timerRestartSchema = z.object({
   commit: z.string(),
   /** The text of the status. */
   description: z.string(),
+  publicDescription: z.string().optional(),
   /** True if resources were not ready, and nothing else was wrong. */
   wasDip: z.boolean(),
   /** How often the time has started again. A crash loop counts once. */
@@ -19,7 +20,7 @@ export function recordTimerRestart(before: TimerRestart | undefined, commit: str
   const count = before?.commit === commit ? before.count + 1 : 1;
   return {
     commit,
-    description: describeGateProblem("Timer restarted", observation),
+    ...describeGateProblem("Timer restarted", observation),
     wasDip: observation.unreadySinceMs !== Infinity,
     count,
   };

@@ -19,6 +19,7 @@ export const unreadySeriesSchema = z.object({
   sinceMs: z.number(),
   /** The text of the status, from the second period on. */
   description: z.string().optional(),
+  publicDescription: z.string().optional(),
   /**
    * An interval in which agents have reported. If the watches were interrupted in this interval, a worse problem may have been
    * missed.
@@ -125,9 +126,18 @@ function beginUnreadyPeriod(
   // The series that this period continues; undefined if it begins a new one.
   const series = time.countedMs < getSeriesEndMs(before, rule) ? before.dips : undefined;
   const keptMs = Math.min(time.countedMs, series?.keptMs ?? Infinity);
-  const description = series && (series.description ?? describeGateProblem("Timer stopped by flapping", observation));
+  const { description, publicDescription } = describeSeries(series, observation);
   return {
     time: { ...time, countedMs: keptMs, provenMs: Math.min(time.provenMs, keptMs) },
-    dips: { ...before.dips, keptMs, unreadyMs: series?.unreadyMs ?? 0, sinceMs, description },
+    dips: { ...before.dips, keptMs, unreadyMs: series?.unreadyMs ?? 0, sinceMs, description, publicDescription },
   };
+}
+
+/** A series has a text from its second period on, and keeps it. */
+function describeSeries(
+  series: UnreadySeries | undefined,
+  observation: GateObservation,
+): Pick<UnreadySeries, "description" | "publicDescription"> {
+  if (series === undefined) return {};
+  return series.description === undefined ? describeGateProblem("Timer stopped by flapping", observation) : series;
 }

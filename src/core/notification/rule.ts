@@ -5,6 +5,7 @@ import type { HostAccount } from "../destination/account.ts";
 import type { EventType } from "../event-schema/event-types.ts";
 import type { Timing } from "../verdict/timing.ts";
 import type { EvaluationSettings } from "../verdict/scope.ts";
+import type { ErrorSetting } from "../destination/error-policy.ts";
 import type { HostPages } from "../destination/pages.ts";
 
 export { eventTypes, type EventType } from "../event-schema/event-types.ts";
@@ -108,6 +109,8 @@ export interface Rule {
   readonly unchanged: "report" | "skip";
   /** Set if an app fails when its cluster is no longer targeted. Otherwise the app is removed there. */
   readonly untargeted?: "failure";
+  /** Set by the destination or its preset. Read it with `getErrorPolicy`. */
+  readonly errors?: ErrorSetting | undefined;
   readonly order: "latest" | "every";
   readonly timing: Timing;
   readonly modified: "failure" | "ignore";

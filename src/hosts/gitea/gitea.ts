@@ -23,6 +23,8 @@ export const giteaAdapter: RestAdapter = {
     const repository = { api, root: getRepositoryPath(full_name) };
     return {
       check: async () => void (await api.get(repository.root, responses.repository)),
+      // Without this flag, the repository is as visible as its owner: to everyone, to all users, or to all members.
+      isPrivate: async () => (await api.get(repository.root, responses.repository)).private === true,
       git: createGiteaGit(repository, default_branch),
       statuses: createGiteaStatuses(repository),
       comments: createGiteaComments(repository),

@@ -8,6 +8,7 @@ export const user = z.object({ id: z.number(), login: z.string() } satisfies Res
 export const repository = z.object({
   full_name: z.string(),
   default_branch: z.string(),
+  private: z.boolean().nullish(),
 } satisfies ResponseFields<Gitea.Repository>);
 
 export const branch = z.object({

@@ -57,7 +57,8 @@ test("is created once for a commit and updated in place: in progress, then its o
 });
 
 test("a commit whose own app runs has a success, without the errors of another app", async () => {
-  const status = { commit, state: "success", description: "cart 2 deployed to 3/3 clusters", overwrites: "anything" } as const;
+  const description = "cart 2 deployed to 3/3 clusters";
+  const status = { commit, state: "success", description, publicDescription: description, overwrites: "anything" } as const;
   await apply({ ...message("GitRepoFailed"), own: { commits: [status], heads: new Map() } });
   expect([shown(), runs()[0]?.summary]).toEqual([[`completed success ${status.description}`], status.description]);
 });

@@ -8,6 +8,8 @@ import { findOwnStatus } from "../../core/message/status/status-description.ts";
 import { escapeMarkdown } from "../../core/text/escape-markdown.ts";
 import type { CheckRunConfig } from "../../core/destination/kinds/check-run.ts";
 import { formatMarkName } from "../../core/destination/kinds.ts";
+import type { Message } from "../../core/message/message.ts";
+import { isTemplate } from "../../core/template/is-template.ts";
 import { paginate } from "./pagination.ts";
 import {
   type CommitMark,
@@ -34,6 +36,10 @@ import type { GitHubRepository } from "./github-host.ts";
  * (github-facts §1.2).
  */
 export const checkRunDestination: Destination<CheckRunConfig, GitHubRepository> = {
+  getContent({ message, config }) {
+    if (isTemplate(config.detailsUrl)) return message;
+    return listCheckRunWrites(message).map((it) => [it.description, renderPage(it, message)]);
+  },
   async apply(attempt, io, signal): Promise<SendOutcome> {
     const { message, stream, config } = attempt;
     const context = () => buildTemplateContext(message, stream);
@@ -41,10 +47,20 @@ export const checkRunDestination: Destination<CheckRunConfig, GitHubRepository> 
       config.detailsUrl === "" ? buildRolloutLink(attempt) : renderUrl(config, { source: config.detailsUrl, context }),
     );
     if (typeof detailsUrl !== "string") return detailsUrl;
-    const writes = listStatusWrites(message, { type: "checkRun", pullRequestHeads: false });
+    const writes = listCheckRunWrites(message);
     return await markCommits(createCheckRunMark(attempt, detailsUrl), { attempt, io, writes }, signal);
   },
 };
+
+function listCheckRunWrites(message: Message): readonly StatusWrite[] {
+  return listStatusWrites(message, { type: "checkRun", pullRequestHeads: false });
+}
+
+function renderPage({ sha, state, description }: StatusWrite, message: Message): string {
+  // The page is about the whole GitRepo, and must not show the errors of another app under a success.
+  const hasOwnResult = findOwnStatus(sha, message) !== undefined && (state !== "failure" || message.rollout.failure === null);
+  return sha === getRunningCommit(message) && !hasOwnResult ? formatCheckRunPage(message) : escapeMarkdown(description);
+}
 
 export function getCheckRunSlot(name: string, writer: string): string {
   return `check ${name} ${writer}`;
@@ -67,17 +83,12 @@ function createCheckRunMark(
 ): CommitMark<GitHubRepository> {
   const name = formatStatusContext({ name: instance.name, markName: formatMarkName(config, message) });
   const externalId = hash("sha256", [instance.cluster, stream].join("\n"), "base64url");
-  const renderPage = ({ sha, state, description }: StatusWrite) => {
-    // The page is about the whole GitRepo, and must not show the errors of another app under a success.
-    const hasOwnResult = findOwnStatus(sha, message) !== undefined && (state !== "failure" || message.rollout.failure === null);
-    return sha === getRunningCommit(message) && !hasOwnResult ? formatCheckRunPage(message) : escapeMarkdown(description);
-  };
   return {
     // Another account's run cannot be updated.
     getSlot: () => getCheckRunSlot(name, getWriterKey(rule)),
     isSingleRequest: true,
     getContent: (write) =>
-      toMarkContent({ state: write.state, title: write.description, summary: renderPage(write), detailsUrl }),
+      toMarkContent({ state: write.state, title: write.description, summary: renderPage(write, message), detailsUrl }),
     read: (github, { sha }) => fetchCurrentMark(github, { sha, name, externalId, isLinked: detailsUrl !== "" }),
     async write(github, write, { id, state: shown }) {
       const { state } = write;
@@ -90,7 +101,7 @@ function createCheckRunMark(
           ? { status: "in_progress" as const }
           : { status: "completed" as const, conclusion: conclusions[state] }),
         ...(detailsUrl !== "" && { details_url: detailsUrl }),
-        output: { title: write.description, summary: renderPage(write) },
+        output: { title: write.description, summary: renderPage(write, message) },
         headers: toPriorityHeaders(write.priority),
       };
       if (isUpdated) {

@@ -4,6 +4,7 @@ import { getMessagePosition } from "../../core/delivery/stream/receiver-position
 import { limits } from "../../core/limits.ts";
 import { buildTemplateContext } from "../../core/message/event-document.ts";
 import { renderUrl } from "../../core/message/webhook/render-url.ts";
+import { isTemplate } from "../../core/template/is-template.ts";
 import { renderField } from "../../core/template/render-field.ts";
 import { formatDefaultContext } from "../../core/destination/kind.ts";
 import type { DeploymentConfig } from "../../core/destination/kinds/deployment.ts";
@@ -44,6 +45,10 @@ import {
  * deactivate our own previous deployment before the new one succeeds.
  */
 export const deploymentDestination: Destination<DeploymentConfig, GitHubRepository> = {
+  getContent({ message, config: { environment, environmentUrl, logUrl } }) {
+    if ([environment, environmentUrl, logUrl].some(isTemplate)) return message;
+    return listStatusWrites(message, { type: "deployment", pullRequestHeads: false }).map((it) => it.description);
+  },
   async apply(attempt, io, signal): Promise<SendOutcome> {
     const environment = resolveEnvironment(attempt);
     if (typeof environment !== "string") return environment;

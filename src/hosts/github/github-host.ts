@@ -25,6 +25,13 @@ export function createGitHubHost(
       return {
         ...github,
         check: async () => void (await octokit.rest.repos.get(getRepoParams(github))),
+        async isPrivate() {
+          // `private` is also true for an internal repository, which every member of the enterprise can read.
+          const { data } = await octokit.rest.repos.get(getRepoParams(github));
+          // A truncated response arrives as a string.
+          if (typeof data !== "object") throw new Error("GitHub's response does not contain a repository");
+          return data.visibility === "private";
+        },
         git: createGitHubGit(github, heads),
         statuses: createGitHubStatuses(github),
         comments: createGitHubComments(github),

@@ -8,7 +8,8 @@ import type { GitHubRepository } from "./github-host.ts";
 
 /**
  * Handles a click on "Re-run". GitHub then clears the check suite's outcome until its runs are written again (github-facts §1.2).
- * Our runs are already up to date, so each is read and written back unchanged. This happens inside the run's slot, so no newer
+ * Our runs are already up to date, so the state of each is read and written back. Its text is not, because it may
+ * have an error from a time when the repository was private. This happens inside the run's slot, so no newer
  * write can come between. Rejects if a run was not written.
  */
 export async function rerunChecks(
@@ -24,8 +25,8 @@ export async function rerunChecks(
       await github.octokit.rest.checks.update({
         ...getRepoParams(github),
         check_run_id: run.id,
+        name,
         ...toStatusParams(run),
-        output: { title: run.output.title ?? name, summary: run.output.summary ?? "" },
       });
       return { kind: "delivered" };
     });

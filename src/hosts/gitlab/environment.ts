@@ -15,6 +15,8 @@ import { type GitLabProject, getGitLabRef, fromGitLabState, gitLabStates } from 
  * finished deployment of a replaced commit is left unchanged, because GitLab has no "inactive" state.
  */
 export const environmentDestination: Destination<EnvironmentConfig, HostedRepository & GitLabProject> = {
+  // GitLab's deployments have no text.
+  getContent: () => [],
   async apply(attempt, io, signal) {
     const { message, config, instance } = attempt;
     const name = formatMarkName(config, message);

@@ -28,6 +28,8 @@ export const gitLabAdapter: RestAdapter = {
     return {
       ...project,
       check: async () => void (await api.get(root, responses.project)),
+      // Every user who is signed in can read an internal project.
+      isPrivate: async () => (await api.get(root, responses.project)).visibility === "private",
       git: createGitLabGit(project),
       statuses: createGitLabStatuses(project),
       comments: createGitLabComments(project),

@@ -9,6 +9,7 @@ export const project = z.object({
   id: z.number(),
   path_with_namespace: z.string(),
   default_branch: z.string().nullish(),
+  visibility: z.string().nullish(),
 } satisfies ResponseFields<GitLab.ProjectSchema>);
 
 export const branch = z.object({

@@ -42,6 +42,10 @@ async function realGitea(name: string): Promise<HostUnderTest> {
       ).number;
     },
     merge: (number, method) => shop.merge(number, method === "fast-forward" ? "fast-forward-only" : method),
+    async setVisibility(visibility) {
+      await gitea.call("PATCH", "/orgs/acme", { visibility: visibility === "internal" ? "limited" : "public" });
+      await shop.call("PATCH", "", { private: visibility === "private" });
+    },
     rename: () => shop.call("PATCH", "", { name: "store" }),
     close: () => shop.git.close(),
   };

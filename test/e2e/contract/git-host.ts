@@ -56,6 +56,14 @@ export function gitHostContract(start: () => Promise<HostUnderTest>): void {
         (error: unknown) => host.classifyError(error, 0),
       );
 
+  test("a repository is private only while strangers cannot read it", async () => {
+    expect(await hosted.isPrivate()).toBe(true);
+    for (const visibility of ["internal", "public", "private"] as const) {
+      await server.setVisibility(visibility);
+      expect(await hosted.isPrivate(), visibility).toBe(visibility === "private");
+    }
+  });
+
   test("a pushed commit has the login of its author, if the host knows the address", async () => {
     const authorEmail = developerAddresses[server.name];
     const known = await commit("known", { branch: "authors", parents: [first], authorEmail });

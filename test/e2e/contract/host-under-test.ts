@@ -29,6 +29,8 @@ export interface HostUnderTest {
   openPullRequest(branch: string, title: string, more?: { base?: string; body?: string; author?: string }): Promise<number>;
   merge(number: number, method: MergeMethod | "fast-forward"): Promise<string>;
   rename(): Promise<unknown>;
+  /** The repository is private at first. "internal": every user who is signed in can read it. */
+  setVisibility(visibility: "private" | "internal" | "public"): Promise<unknown>;
   close(): Promise<unknown>;
 }
 
@@ -84,6 +86,7 @@ export async function simulatedGitHub(): Promise<HostUnderTest> {
     openPullRequest: async (branch, title, more) =>
       (await shop.openPullRequest({ branch, title, author: "developer", ...more })).number,
     merge: async (number, method) => (await shop.mergePullRequest(number, method, "developer")).mergeCommitSha ?? "",
+    setVisibility: async (visibility) => (shop.visibility = visibility),
     rename: async () => world.renameRepository("acme/shop", "acme/store"),
     close,
   };
@@ -105,6 +108,7 @@ export async function simulatedGitLab(options?: HttpFaceOptions): Promise<HostUn
     push: async () => {},
     openPullRequest: (branch, title, more) => project.openMergeRequest(branch, title, more),
     merge: (number, method) => project.merge(number, method),
+    setVisibility: async (visibility) => (project.visibility = visibility),
     rename: async () => project.paths.unshift("acme/store"),
     close: () => Promise.all([face.close(), git.close()]),
   };

@@ -26,7 +26,7 @@ decoding decrease decremented default defaulted defaultrequest defined delete de
 deletions deletiontimestamp denied dependencies dependency dependent deploy deployed deploying deployment deployment's depth
 dereference desired details detection determine dial did didn't different differs digit digits directly directory disable
 disabled disallowed discover discovery divide divisor dns dns-1035 dns-1123 dns-1123-label dnsconfig dnspolicy do document does
-doesn't doesnotexist domain domain-prefixed don't dots downstream drift drivername dropped dry-run dryrun dual due duplicate
+doesn't doesnotexist domain domain-prefixed don't dots downloading downstream drift drivername dropped dry-run dryrun dual due duplicate
 duration during dynamically each effect either element elements else empty emptydir enable enabled encode encountered end ending
 endpointnamespace endpoints ensure entity entries entry environment eof ephemeral equal equalities errimagepull error errors
 escape etcdserver evaluate evaluating event evicted exactly exceed exceeded exceeds except exclusive execute executing execution
@@ -53,7 +53,7 @@ mutable mutations mutually name named names nameserver nameservers namespace nam
 nested netbios never new newline nil no node nodename nodeport nodes nodeselector nodeselectorterms noexecute non non-apply
 non-empty non-function non-increasing non-indexed non-init non-map non-negative non-nil non-null non-numeric non-resource
 non-sidecar non-standard non-terminated non-zero none nonindexed nor not notin notready notreadyaddresses notrequired now null
-number numeric object objects observed occurred octal of off offline old omit omits omitted on once one onexitcodes only
+number numeric object objects observed occurred oci octal of off offline old omit omits omitted on once one onexitcodes only
 onpodconditions oomkilled operand operation operations operator option optional optionally options or order ordered ordinals
 original orphandependents os other out outdated output overcommitable overflow overlap override owned owner ownership padded
 pair pairs parameters paren parse parsing part partition parts patch patching path paths pathtype pattern peer pending per
@@ -67,7 +67,7 @@ quantity query quota quoted raft range rate ratio raw rbac re-created reachabili
 readonly readwriteoncepod ready readyreplicas reason rebuild received reclaimpolicy recognize reconcile reconciling record
 recursion recycle reference referenced references referencing refresh refreshing refused regex registered registry regular
 rejected relative release releases releasing remove removed renamed render rendered rendering reordered replace replica replicas
-replicaset replicationcontroller repo report request requested requests require required requirement requires reserved reset
+replicaset replicationcontroller repo report repository request requested requests require required requirement requires reserved reset
 resize resized resizing resolve resolved resource resourceclaimname resourceclaims resourceclaimtemplatename resourcefieldref
 resourcequotascopebesteffort resourcequotascopecrossnamespacepodaffinity resourcequotascopenotbesteffort
 resourcequotascopenotterminating resourcequotascopeterminating resources resourceversion responded responsible restart

@@ -34,6 +34,9 @@ const aboutSecret =
 
 const hintPrefix = "\nWithheld, as it may come from a Secret. See: ";
 
+/** The last line of an error that was redacted because of its receiver, and not because of a Secret (core/message/public). */
+export const publicRepositoryHint = "\nWithheld, as this repository is not known to be private. Fleet shows the full error.";
+
 /** Reads the text of a condition. If a part is withheld, a last line names the command that shows it. */
 export function readError(raw: unknown, source: ErrorSource): ErrorText {
   return appendHint(sanitizeError(raw, source.mayQuoteSecret), source);
@@ -109,8 +112,9 @@ function appendHint(text: string, { object }: ErrorSource): ErrorText {
   return (text + hintPrefix + buildShellCommand(["kubectl", "get", ...object, { "-o": "yaml" }])) as ErrorText;
 }
 
-/** Splits an error into its text and its last line with the kubectl command. That line is "" if nothing is withheld. */
+/** Splits an error into its text and the last line that explains its gaps. That line is "" if nothing is withheld. */
 export function splitKubectlHint(text: string): readonly [error: string, hint: string] {
+  if (text.endsWith(publicRepositoryHint)) return [text.slice(0, -publicRepositoryHint.length), publicRepositoryHint];
   const start = text.lastIndexOf(`${hintPrefix}kubectl get `);
   const hint = start < 0 ? "" : text.slice(start);
   return /^\n[^\n]{1,400} -o yaml$/.test(hint) ? [text.slice(0, start), hint] : [text, ""];

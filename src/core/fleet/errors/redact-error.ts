@@ -37,12 +37,13 @@ const ruleTerm = /`[A-Za-z.]{1,63}`|'(?:Always|Never|OnFailure|None|ClusterIP|No
 /**
  * Scans an error from left to right, and keeps only the patterns that name a resource, a field or a cause, and clauses that
  * consist of known words. Everything else becomes `[withheld]`. The function is idempotent, so a recording can hold its result.
+ * Fewer patterns are kept after the first match of `freeTextMark`.
  */
-export function redactError(error: string): string {
+export function redactError(error: string, freeTextMark = beforeFreeText): string {
   let text = redactRejectedNames(error.replaceAll(examples, "").replaceAll(dumpPlaceholder, withheldPlaceholder));
   // Once a value with quotes or newlines is removed, the text around it may be parsed differently. So repeat until it is stable.
   for (let passes = 0; passes < passesMax; passes += 1) {
-    const kept = redactOnce(text);
+    const kept = redactOnce(text, freeTextMark);
     if (kept === text) return kept;
     text = kept;
   }
@@ -69,8 +70,8 @@ interface KnownPart {
   readonly isBeforeValue?: true;
 }
 
-function redactOnce(text: string): string {
-  const input = { text, freeTextStart: beforeFreeText.exec(text)?.index ?? text.length };
+function redactOnce(text: string, freeTextMark: RegExp): string {
+  const input = { text, freeTextStart: freeTextMark.exec(text)?.index ?? text.length };
   let kept = "";
   for (let start: ScanStart | null = { index: 0, safe: safePattern }; start !== null;) {
     const part = scanKnownPart(input, start);

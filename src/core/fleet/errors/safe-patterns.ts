@@ -95,7 +95,7 @@ const fields = [
   raw`(?<=\n- )at '(?:/[-\w.]{1,253}){0,30}'(?=: )`,
   raw`(?:missing|additional) propert(?:y|ies) '\w{1,63}'(?:, '\w{1,63}'){0,20}`,
   raw`values don't meet the specifications of the schema\(s\) in the following chart\(s\):(?:\s${name}(?<!:))?`,
-  raw`(?:template: )?${chartFile}(?::\d+){1,2}|template: values(?::\d+){1,2}|(?:Chart|values|kustomization)\.yaml`,
+  raw`(?:template: )?${chartFile}(?::\d+){1,2}|template: values(?::\d+){1,2}|(?:Chart|values|kustomization|fleet)\.yaml`,
   raw`(?:warning: )?Hook (?:pre|post)-[a-z]{1,9} ${chartFile}`,
   raw`no template "[-\w./]{1,200}" associated with template "gotpl"|wrong number of args for \w{1,30}: want (?:at least )?\d got \d`,
   raw`(?:securityContext(?:\.\w{1,63}){1,3}|host(?:Network|PID|IPC))(?:=(?:true|false|\["ALL"\]))?|[a-zA-Z]{1,63} != (?:true|false)`,

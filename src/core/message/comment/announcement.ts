@@ -42,6 +42,11 @@ export function updateAnnouncement(body: string, comment: Pick<Comment, "rows" |
   );
 }
 
+/** The announcement without the error that it quotes. */
+export function stripAnnouncementCause(body: string): string {
+  return body.replaceAll(/^>.*\r?\n/gm, "");
+}
+
 export function isUpdatedAnnouncement(body: string): boolean {
   return announcementPrefix.exec(body)?.[0].includes(nowLabel) === true;
 }

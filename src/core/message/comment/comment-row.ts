@@ -1,3 +1,4 @@
+import type { ErrorPolicy } from "../../destination/error-policy.ts";
 import type { AppName } from "../../fleet/record.ts";
 import type { PullRequest } from "../../git/relation.ts";
 import type { MovedFolder } from "../../pull-requests/folders.ts";
@@ -81,6 +82,8 @@ export interface CommentRow {
   readonly changed: boolean;
   /** The rollout's page on the board, if the board shows it. Set in the row of one pull request. Never stored. */
   readonly link?: string;
+  /** Set if the row is from another stream, whose destination has another `errors` than the one that writes. Never stored. */
+  readonly errorPolicy?: ErrorPolicy;
   readonly updatedMs: number;
 }
 

@@ -25,7 +25,8 @@ import {
   applyAppNamesToSentence,
   toWaitSentence,
 } from "../sentences/sentence.ts";
-import { type CommitState, toCommitState, buildAbandonedStatus, buildLostChangeStatus } from "./status-description.ts";
+import { type CommitState, buildAbandonedStatus, buildLostChangeStatus } from "./status-description.ts";
+import { prepareStatus, prepareStatusWithoutError } from "../public/prepared-status.ts";
 import { capitalize, uncapitalize } from "../../text/letter-case.ts";
 import { type VerdictKind, verdictTexts } from "../sentences/verdict-labels.ts";
 import { stripSeenOn } from "../sentences/cause-text.ts";
@@ -46,11 +47,12 @@ export function buildEntryStatus(entry: Entry, context: EntryStatusContext): Own
   const { state } = entry;
   const by = formatLandingNames(state.by) ?? shortenSha(state.commit);
   // A success that the commit already shows was true at its time, so these statuses do not replace it.
-  const unlessSuccess = (it: CommitState): OwnStatus => ({ ...it, overwrites: "unlessSuccess" });
-  if (isEntrySuccessful(state)) return { ...toCommitState("success", { prefix: formatSuccess(entry) }), overwrites: "anything" };
-  if (state.status === "open") return unlessSuccess(toCommitState("pending", buildPendingSentence(entry, context)));
+  const unlessSuccess = (it: CommitState): OwnStatus => ({ ...prepareStatusWithoutError(it), overwrites: "unlessSuccess" });
+  if (isEntrySuccessful(state)) return { ...prepareStatus("success", { prefix: formatSuccess(entry) }), overwrites: "anything" };
+  if (state.status === "open")
+    return { ...prepareStatus("pending", buildPendingSentence(entry, context)), overwrites: "unlessSuccess" };
   // The other statuses that count as open are "failed" and "heldUp".
-  if (isEntryOpen(state)) return { ...toCommitState("failure", buildProblemSentence(entry, context)), overwrites: "anything" };
+  if (isEntryOpen(state)) return { ...prepareStatus("failure", buildProblemSentence(entry, context)), overwrites: "anything" };
   if (state.status === "rolledBack") return buildDepartureStatus(state);
   const details = { by, reason: state.reason };
   if (state.status === "changed") return unlessSuccess(buildLostChangeStatus("replaced", details));
@@ -60,10 +62,12 @@ export function buildEntryStatus(entry: Entry, context: EntryStatusContext): Own
 /** The status of a change that Fleet's commit no longer contains, after a rollback, a force-push, or a switch of branch. */
 function buildDepartureStatus({ commit, rollback, ready, total }: EntryState): OwnStatus {
   const how = rollback?.how ?? "rollback";
-  if (how !== "rollback")
-    return { ...buildAbandonedStatus(how === "switch" ? "switched" : "rewritten", shortenSha(commit)), overwrites: "pending" };
+  if (how !== "rollback") {
+    const abandoned = buildAbandonedStatus(how === "switch" ? "switched" : "rewritten", shortenSha(commit));
+    return { ...prepareStatusWithoutError(abandoned), overwrites: "pending" };
+  }
   const prefix = `${verdictTexts.rolledBack.label} to ${shortenSha(commit)}${total === 1 ? "" : ` on ${ready}/${total} clusters`}`;
-  return { ...toCommitState("failure", { prefix }), overwrites: "anything", isRolledBack: true };
+  return { ...prepareStatus("failure", { prefix }), overwrites: "anything", isRolledBack: true };
 }
 
 /** The stages or the few clusters that all of the entry's apps have in common; "" if the clusters can only be counted. */

@@ -14,6 +14,7 @@ export const issue: Preset = {
   description: "an issue on Gitea or GitHub that is opened on failure and closed on recovery",
   events: listProblemEvents((it) => it.begins === "AppFailed"),
   when: "rollout.failure != null || endsFailure",
+  errors: "allowlist",
   webhook: {
     body,
     remember: { number: "answer.number" },

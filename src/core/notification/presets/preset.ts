@@ -21,6 +21,8 @@ export interface Preset {
   readonly legacyBody?: string;
   /** The preset's own condition. If the user writes a `when` too, both must be true. */
   readonly when?: string;
+  /** The default for `errors`, if the service may show a message to the public. */
+  readonly errors?: "allowlist";
   /** The default timing for this destination. It does not change the Notification's other destinations. */
   readonly timing?: { readonly maxHold: string };
   /** The format of a group's name in the chat. Absent if the preset cannot mention a group. */

@@ -46,6 +46,7 @@ export function buildRule(owner: Notification, settings: RuleSettings, destinati
     ...(preset !== undefined && destination.events === undefined && { hasPresetEvents: true }),
     unchanged: destination.unchanged ?? (getDestinationTraits(config.type).skipsUnchanged ? "skip" : "report"),
     ...(destination.untargeted === "failure" && { untargeted: "failure" }),
+    errors: destination.errors ?? preset?.errors,
     order,
     timing: preset?.timing === undefined ? settings.target.timing : mergeTiming(...settings.timings, preset.timing),
     modified: settings.target.modified,

@@ -3,6 +3,7 @@ import { limits } from "../../limits.ts";
 import { validateCondition } from "../conditions/validate-condition.ts";
 import { presetNames, presets } from "../presets/presets.ts";
 import { validateHostEvents } from "./destination-events.ts";
+import { errorSettings } from "../../destination/error-policy.ts";
 import { hostEvents } from "../../destination/event-types.ts";
 import { eventTypes } from "../../event-schema/event-types.ts";
 import { legacyEventsNames } from "./legacy-events.ts";
@@ -56,6 +57,13 @@ const common = {
     .describe(
       "Event to send when Fleet uninstalls an app because a cluster's labels or groups changed: AppRemoved (removal) or AppFailed (failure), which triggers a page. Default: removal.",
     ),
+  errors: z
+    .enum(errorSettings)
+    .optional()
+    .describe(
+      "full sends Fleet's whole error, even to a public repository. allowlist keeps only its resource, field and cause. Errors that involve a Secret always get the allowlist. " +
+        "Default for git hosts: full if the repository is private, otherwise allowlist. Default for webhooks: allowlist for commit statuses and issues, otherwise full.",
+    ),
   order: z
     .enum(["latest", "every"])
     .optional()
@@ -67,6 +75,7 @@ const common = {
 
 /** The fields that `overridable` can list. An account's fields are excluded: a tenant that changes one needs its own account. */
 const overridableFields = [
+  "errors",
   ...webhookFieldNames.map((it) => `webhook.${it}`),
   ...hostNames.flatMap((host) =>
     Object.entries(hosts[host].kinds).flatMap(([kind, { schema }]) =>
@@ -138,7 +147,7 @@ const createOverridingSchema = <Schema extends z.ZodType<DestinationSpec>>(field
         message: `only one of ${typeFields.join(", ")} may be set; use a separate destination for each`,
       },
       {
-        rule: `${typeCountCel} > 0 || ${eventsNames.map((it) => `has(self.${it})`).join(" || ")} || has(self.when) || has(self.unchanged) || has(self.untargeted) || has(self.order) || has(self.suspend)`,
+        rule: `${typeCountCel} > 0 || ${eventsNames.map((it) => `has(self.${it})`).join(" || ")} || has(self.when) || has(self.unchanged) || has(self.untargeted) || has(self.errors) || has(self.order) || has(self.suspend)`,
         message: `a destination requires ${typeFields.join(", ")}, or a field that overrides an inherited destination`,
       },
       ...eventsCel,

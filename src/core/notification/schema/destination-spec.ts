@@ -1,5 +1,6 @@
 import type { EventType } from "../rule.ts";
 import type { WebhookSpec } from "./webhook-schema.ts";
+import type { ErrorSetting } from "../../destination/error-policy.ts";
 import type { HostSpecs } from "../../destination/host-spec.ts";
 
 /**
@@ -12,6 +13,7 @@ export interface DestinationSpec extends HostSpecs {
   readonly when?: string | undefined;
   readonly unchanged?: "report" | "skip" | undefined;
   readonly untargeted?: "removal" | "failure" | undefined;
+  readonly errors?: ErrorSetting | undefined;
   readonly order?: "latest" | "every" | undefined;
   readonly suspend?: boolean | undefined;
   /** Only in a ClusterNotification. */

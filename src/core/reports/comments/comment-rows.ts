@@ -1,3 +1,4 @@
+import { getErrorPolicy } from "../../destination/error-policy.ts";
 import { parseRepositoryKey } from "../../git/parse-repository.ts";
 import { buildBoardLink } from "../../message/links/board-link.ts";
 import { compareRowsByName } from "../../message/comment/comment.ts";
@@ -29,7 +30,7 @@ export function buildCommentRows(
     if (row === null) return [];
     const deployedAs = copiedAs ?? parseSubjectSourceName(rowStream.identity.subject);
     const narrowed = narrowRowToPullRequest({ ...row, ...(deployedAs && { deployedAs }) }, rowStream, number);
-    return [addBoardLink(markIfRemoved(narrowed), rowStream)];
+    return [addErrorPolicy(addBoardLink(markIfRemoved(narrowed), rowStream), { rowStream, stream })];
   };
   const siblings = [...state.streamsByRepository.list(parseRepositoryKey(stream.repo))].filter((it) => sharesComment(it, stream));
   // Each push changes an open pull request, so only the newest commit of its branch counts.
@@ -50,6 +51,13 @@ export function buildCommentRows(
   const latest = { ...buildMessageRow(message), changed: seen.rollout.changed, detail: getRowDetail(seen) };
   const own = entryState === undefined ? latest : buildEntryRow({ impact, state: entryState }, latest, stream.deployedRow);
   return [...finishRow(own ?? latest, stream, pullRequest.copiedAs), ...others].sort(compareRowsByName);
+}
+
+/** Targets and overrides can differ in `errors`. One stream must not publish what another withholds, or rewrite its row. */
+function addErrorPolicy(row: CommentRow, { rowStream, stream }: Record<"rowStream" | "stream", StreamState>): CommentRow {
+  const getPolicy = ({ rule }: StreamState) => (rule === null ? "fullIfPrivate" : getErrorPolicy(rule));
+  const errorPolicy = getPolicy(rowStream);
+  return errorPolicy === getPolicy(stream) ? row : { ...row, errorPolicy };
 }
 
 function markIfRemoved(row: CommentRow): CommentRow {

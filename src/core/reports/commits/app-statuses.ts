@@ -1,5 +1,6 @@
 import type { CommitResult, OwnStatus, OwnStatuses } from "../../message/message.ts";
 import { buildEntryStatus } from "../../message/status/own-status.ts";
+import { prepareStatus } from "../../message/public/prepared-status.ts";
 import { hasAppScope } from "../../notification/rule.ts";
 import { mayAffectGitRepo } from "../../pull-requests/folders.ts";
 import { isPartlyApplied } from "../../verdict/bundles/target-bundles.ts";
@@ -111,8 +112,7 @@ function getNoOpStatus(commit: string, { rule, rollout, journal, ledger }: Sourc
   // Without clusters Fleet shows no effect of a change, and the status of the whole GitRepo explains why.
   if (rollout.applied && rollout.clusters.total === 0) return undefined;
   return {
-    state: "pending",
-    description: "Waiting for Fleet to apply this commit",
+    ...prepareStatus("pending", { prefix: "Waiting for Fleet to apply this commit" }),
     overwrites: isSkipped ? "pending" : "unlessSuccess",
   };
 }
@@ -120,8 +120,7 @@ function getNoOpStatus(commit: string, { rule, rollout, journal, ledger }: Sourc
 /** Even a skipped commit may have a status: a failed Job blocks a landing before Fleet can show that it changes nothing. */
 function getNoChangesStatus(isSkipped: boolean): OwnStatus {
   return {
-    state: "success",
-    description: verdictTexts.unchanged.label,
+    ...prepareStatus("success", { prefix: verdictTexts.unchanged.label }),
     overwrites: isSkipped ? "unsuccessful" : "unlessSuccess",
   };
 }

@@ -77,9 +77,9 @@ export class RealGitea {
     await rm(this.#folder, { recursive: true, force: true, maxRetries: 3 });
   }
 
-  /** Creates the empty repository acme/<name>. */
+  /** Creates the empty private repository acme/<name>. */
   async createRepository(name: string): Promise<void> {
-    await this.call("POST", "/orgs/acme/repos", { name, default_branch: "main" });
+    await this.call("POST", "/orgs/acme/repos", { name, default_branch: "main", private: true });
     // This hook only rejects pushes to refs/pull/, which no test tries. It takes a third of the time of each push.
     await rm(join(this.#folder, `data/gitea-repositories/acme/${name.toLowerCase()}.git/hooks/update`));
   }
