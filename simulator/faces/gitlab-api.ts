@@ -127,7 +127,7 @@ const routes: Readonly<Record<string, (call: Call, first: string, second: string
       .map((it) => shown(project, it)),
   "GET /repository/commits/*/statuses": ({ project, query }, sha) => {
     const { id } = commitOf(project, sha);
-    return project.jobs.filter((it) => it.sha === id && !it.retried && isAsked(it, query));
+    return project.jobs.filter((it) => it.sha === id && (!it.retried || query.get("all") === "true") && isAsked(it, query));
   },
   "POST /statuses/*": async ({ project, body, user, locks }, sha) => {
     if (locks.has(sha)) throw new GitLabError(409, "Another update to this commit status is in progress");

@@ -101,6 +101,10 @@ export class PrivateRepository {
       },
       find: async (sha, context) => all[newest(sha, context)] ?? null,
       newestId: async (sha, context) => newest(sha, context) + 1,
+      async *history(sha, context) {
+        const listed = all.map((status, index) => ({ id: index + 1, status }));
+        yield* listed.filter(({ status }) => status.sha === sha && status.context === context).toReversed();
+      },
       write: async (sha, status) => {
         this.#note(`status ${sha} ${JSON.stringify(status)}`);
         return all.push({ ...status, sha });

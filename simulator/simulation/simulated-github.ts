@@ -18,6 +18,7 @@ interface Entry {
   readonly state?: string;
   readonly context?: string;
   readonly description?: string;
+  readonly target_url?: string | undefined;
 }
 
 export interface GitHubOptions {
@@ -34,7 +35,7 @@ export interface GitHubOptions {
 
 const repositoryPath = /^\/repos\/acme\/[^/]+$/;
 const statusPath = /^\/repos\/acme\/([^/]+)\/statuses\/(\w+)$/;
-const statusesPath = /^\/repos\/acme\/([^/]+)\/commits\/(\w+)\/status$/;
+const statusesPath = /^\/repos\/acme\/([^/]+)\/commits\/(\w+)\/status(es)?$/;
 const commentsPath = /^\/repos\/acme\/([^/]+)\/issues\/(\d+)\/comments$/;
 const commentPath = /^\/repos\/acme\/([^/]+)\/issues\/comments\/(\d+)$/;
 const dispatchesPath = /^\/repos\/acme\/[^/]+\/dispatches$/;
@@ -173,7 +174,8 @@ export class SimulatedGitHub {
       const [, repository = "", sha = ""] = status;
       const { context = "", state = "", description = "" } = body;
       ledger.add({ kind: "status", ...happened, repository, sha, context, state, description, place: 0, page: "" });
-      return answer(201, this.#add(`statuses ${repository} ${sha}`, { user: { login: botLogin }, context, state, description }));
+      const fields = { user: { login: botLogin }, context, state, description, target_url: body["target_url"] };
+      return answer(201, this.#add(`statuses ${repository} ${sha}`, fields));
     }
     const text = body["body"] ?? "";
     const created = commentsPath.exec(path);
@@ -210,9 +212,10 @@ export class SimulatedGitHub {
   }
 
   #page({ path, query }: Call): unknown {
-    const [, repository, sha] = statusesPath.exec(path) ?? [];
+    const [, repository, sha, plural] = statusesPath.exec(path) ?? [];
     if (repository !== undefined) {
       const posted = this.#lists.get(`statuses ${repository} ${sha}`) ?? [];
+      if (plural !== undefined) return pageOf(posted.toReversed(), query);
       const newest = new Map(posted.map((it) => [it["context"], it]));
       return { total_count: newest.size, statuses: pageOf([...newest.values()], query) };
     }

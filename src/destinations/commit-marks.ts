@@ -8,25 +8,29 @@ import { limits } from "../core/limits.ts";
 import type { Message } from "../core/message/message.ts";
 import { toHostOutcome } from "./host-outcome.ts";
 import type { StatusWrite } from "./commit-status-writes.ts";
-import type { Attempt, DestinationIo } from "./destination.ts";
+import type { Attempt, DestinationIo, SlotMemory } from "./destination.ts";
+import type { BlockingMark } from "./mark-authors.ts";
+import { type MarkContent, getWritePriority, isCertainlyUnmarked, shouldSkipWrite } from "./write-rules.ts";
 import { withSettledSlot } from "./settled-slot.ts";
 import { joinDeliveryNotes } from "./delivery-notes.ts";
 import type { WritePriority, HostedRepository, HostFailure } from "../ports/git-host.ts";
 
-/** What a mark shows. If it equals the wanted content, no write is needed. */
-export interface MarkContent {
-  /** null if there is no mark. */
-  readonly state: StatusWrite["state"] | null;
-  /** Everything else that can differ between two marks. It is only compared. */
-  readonly text: string;
-  /** The rollout that the mark belongs to, if a commit has one mark for each. */
-  readonly rollout?: string;
-}
+export type { MarkContent };
 
 /** The mark that the host shows on a commit. */
 export interface ShownMark extends MarkContent {
   /** The id of the object that is updated in place; 0 if there is none. */
   readonly id: number;
+  /** Set by a read, if another installation has a failure or a pending mark in the same place. */
+  readonly blockedBy?: BlockingMark | undefined;
+  /** Statuses without an author's tag count as ours up to this id (status-history.ts). */
+  readonly untaggedUpToId?: number | undefined;
+}
+
+export interface MarkWrite extends StatusWrite {
+  readonly priority: WritePriority;
+  /** Set if the write repeats another installation's mark, in place of our success. */
+  readonly repeats?: BlockingMark;
 }
 
 /** One kind of mark on a commit. `markCommits` handles the commits and their order in the same way for all kinds. */
@@ -40,16 +44,24 @@ export interface CommitMark<Hosted extends HostedRepository = HostedRepository> 
   matches?(shown: ShownMark, write: StatusWrite): boolean;
   /** False if a write takes several requests. After a failed write, the state on the host is then unknown. */
   readonly isSingleRequest: boolean;
+  /**
+   * Set if our mark can hide that of another installation. True if the host must be read right before this write, which includes
+   * every success.
+   */
+  mayHideOthers?(write: StatusWrite): boolean;
   /** What the mark shows after this write. */
   getContent(write: StatusWrite): MarkContent;
-  /** Reads the commit's mark from the host, across all pages; `noMark` if there is none. */
-  read(hosted: Hosted, write: StatusWrite): Promise<ShownMark>;
+  /** Reads our mark on the commit from the host, across all pages; `noMark` if there is none. `known` is the cached mark. */
+  read(hosted: Hosted, write: StatusWrite, known: ShownMark | null): Promise<ShownMark>;
   /** Writes the mark over `shown`, and returns the new `ShownMark.id`. */
-  write(hosted: Hosted, write: StatusWrite & { readonly priority: WritePriority }, shown: ShownMark): Promise<number>;
+  write(hosted: Hosted, write: MarkWrite, shown: ShownMark): Promise<number>;
 }
 
 /** A commit without a mark of ours. */
 export const noMark: ShownMark = { id: 0, state: null, text: "" };
+
+/** Our mark while it repeats that of another installation. It is neither pending nor final, so any later state replaces it. */
+export const withheldSuccess: MarkContent = { state: "error", text: "" };
 
 /**
  * Performs the `writes` of a message (see `listStatusWrites`), one at a time in each slot (repository, sha, mark). A write is
@@ -146,34 +158,28 @@ export function buildCommitSlot({ repository, sha }: { repository: Repository; s
   return `${mark} ${getRepositoryKey(repository)} ${sha}`.toLowerCase();
 }
 
+/** The progress of one write, which the error handling needs. */
+interface SlotProgress {
+  readonly memory: SlotMemory;
+  /** Our mark on the host; null if it was not read. */
+  shown: ShownMark | null;
+  isWrite: boolean;
+}
+
 async function writeMark(context: MarkContext, write: StatusWrite): Promise<WriteOutcome> {
-  const { mark, hosted, repository, batch } = context;
+  const { mark, repository, batch } = context;
   const { io, attempt } = batch;
-  const wanted = mark.getContent(write);
   // Two servers can match the same repository, and a write to one does not affect the other.
   const server = getAccountUrls(attempt.rule.account)?.apiUrl ?? "";
   const slot = server + buildCommitSlot({ repository, sha: write.sha }, mark.getSlot(write));
   return await withSettledSlot(io, slot, async (memory): Promise<WriteOutcome> => {
     const cached = memory.get();
-    let shown = parseShown(cached);
-    if (shown !== null && mark.matches?.(shown, write) === false) shown = null;
-    let isWrite = false;
+    const progress: SlotProgress = { memory, shown: parseShown(cached), isWrite: false };
+    if (progress.shown !== null && mark.matches?.(progress.shown, write) === false) progress.shown = null;
     try {
-      // `cached` is null only if this process has no record of the slot. After an unknown result it is `unknownContent`.
-      const isFirstWrite = cached === null && isCertainlyUnmarked(attempt, write);
-      if (shown === null && !isFirstWrite) {
-        shown = await mark.read(hosted, write);
-        memory.set(JSON.stringify(shown));
-      }
-      const keepsPending = attempt.keepsPending === true && wanted.state === "pending" && shown?.state === "pending";
-      if (keepsPending || shouldSkipWrite({ overwrites: write.overwrites, wanted }, shown ?? noMark))
-        return { kind: "delivered" };
-      isWrite = true;
-      memory.set(unknownContent);
-      const id = await mark.write(hosted, { ...write, priority: getWritePriority(write, attempt.message) }, shown ?? noMark);
-      memory.set(JSON.stringify({ id, ...wanted } satisfies ShownMark));
-      return { kind: "delivered" };
+      return await reconcileMark(context, write, progress);
     } catch (error) {
+      const { shown, isWrite } = progress;
       const failure = io.host.classifyError(error, io.now());
       const outcome = toHostOutcome(failure, { isWrite });
       if (isWaitOutcome(outcome) && mark.isSingleRequest) {
@@ -186,6 +192,50 @@ async function writeMark(context: MarkContext, write: StatusWrite): Promise<Writ
       return classifyCommitError(failure, outcome, { message: attempt.message, now: io.now() });
     }
   });
+}
+
+async function reconcileMark(context: MarkContext, write: StatusWrite, progress: SlotProgress): Promise<WriteOutcome> {
+  const { mark, hosted } = context;
+  const { attempt } = context.batch;
+  const wanted = mark.getContent(write);
+  const read = async (known: ShownMark | null) => remember(progress, await mark.read(hosted, write, known));
+  const send = async (before: ShownMark, content: MarkContent, repeats?: BlockingMark) => {
+    const priority = getWritePriority(write, attempt.message);
+    const { state, description } = repeats ?? write;
+    progress.isWrite = true;
+    progress.memory.set(unknownContent);
+    const id = await mark.write(hosted, { ...write, state, description, priority, ...(repeats && { repeats }) }, before);
+    progress.isWrite = false;
+    return remember(progress, { id, ...content, untaggedUpToId: before.untaggedUpToId });
+  };
+
+  // The memory is null only if this process has no record of the slot. After an unknown result it is `unknownContent`.
+  const isFirstWrite = progress.memory.get() === null && isCertainlyUnmarked(attempt, write);
+  const cached = isFirstWrite ? noMark : progress.shown;
+  let shown = cached ?? (await read(null));
+  const keepsPending = attempt.keepsPending === true && wanted.state === "pending" && shown.state === "pending";
+  if (keepsPending || shouldSkipWrite({ overwrites: write.overwrites, wanted }, shown)) return { kind: "delivered" };
+  if (cached !== null && mark.mayHideOthers?.(write) === true) shown = await read(cached);
+  if (wanted.state === "success" && shown.blockedBy?.mustRepeat === true) {
+    // The other installation may have succeeded at the same moment, and each would wait for the other. So read again.
+    shown = await read(await send(shown, withheldSuccess, shown.blockedBy));
+  }
+  if (wanted.state === "success" && shown.blockedBy !== undefined) return createBlockedOutcome(write, shown.blockedBy);
+  await send(shown, wanted);
+  return { kind: "delivered" };
+}
+
+function remember(progress: SlotProgress, shown: ShownMark): ShownMark {
+  progress.shown = shown;
+  progress.memory.set(JSON.stringify(shown));
+  return shown;
+}
+
+function createBlockedOutcome({ sha }: StatusWrite, { state }: BlockingMark): WriteOutcome {
+  const reason =
+    `Another installation reports commit ${sha.slice(0, 7)} as ${state === "failure" ? "failed" : "pending"} under the same name, so the success is not posted. ` +
+    `Set a different name for each installation (chart value "name", or SIGNALMAN_NAME)`;
+  return { kind: "park", code: "OtherWriter", reason, isCommitSpecific: true };
 }
 
 /** True if the host is known to show the same mark after a failed request as before it. */
@@ -201,49 +251,11 @@ function isStillShown(
   return mark.isSingleRequest && !isUpdateRejected;
 }
 
-/** GitHub limits writes per hour, so a commit's own outcome goes before the results of older commits. */
-function getWritePriority({ state, about }: StatusWrite, { isUnchanged }: Message): WritePriority {
-  if (isUnchanged === true) return "unchanged";
-  // A gate's pending status may revoke a success.
-  if (state === "pending" && about?.gate === undefined) return "pending";
-  return about === null ? "older" : "outcome";
-}
-
 /** A slot's cached value from the start of a write until its outcome is known. */
 const unknownContent = JSON.stringify(null);
 
 function parseShown(text: string | null): ShownMark | null {
   return text === null ? null : (JSON.parse(text) as ShownMark);
-}
-
-/**
- * True if no earlier message can have marked this commit: it is ahead of the last reported commit, no earlier try may have
- * arrived, and the stream has never gone back or lost the order of its commits (epoch 0).
- */
-function isCertainlyUnmarked({ message, verify }: Attempt, { sha }: StatusWrite): boolean {
-  return sha === message.commit && !verify && message.relation === "ahead" && message.epoch === 0;
-}
-
-/** True if the host already shows this text, or shows a state that this write may not replace (`overwrites`). */
-function shouldSkipWrite(
-  { overwrites, wanted }: Pick<StatusWrite, "overwrites"> & { wanted: MarkContent },
-  shown: MarkContent,
-): boolean {
-  if (shown.state === wanted.state && shown.text === wanted.text) return true;
-  switch (overwrites) {
-    case "anything":
-      return false;
-    case "unlessFinal":
-      return shown.state === "success" || shown.state === "failure";
-    case "unlessSuccess":
-      return shown.state === "success";
-    case "unlessPending":
-      return shown.state === "success" || shown.state === "pending";
-    case "unsuccessful":
-      return shown.state === noMark.state || shown.state === "success";
-    case "pending":
-      return shown.state !== "pending";
-  }
 }
 
 /**

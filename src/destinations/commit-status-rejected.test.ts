@@ -102,7 +102,7 @@ describe("statuses that cannot be written", () => {
     const ada = { account: world.account("ada"), appId: null };
     for (let index = 0; index < 1_000; index += 1) shop.postStatus(commit, { state: "pending", context }, ada);
     const commitResults = [{ commit: first, result: "deployed" }] as const;
-    const outcome = await apply(message("GitRepoReady", { commitResults }));
+    const outcome = await apply(message("GitRepoReady", { relation: "same", commitResults }));
     expect(outcome).toMatchObject({
       kind: "park",
       code: "Refused",
@@ -166,9 +166,9 @@ describe("statuses that cannot be written", () => {
     await apply(message("GitRepoDeploying"));
     under.github.world.fault({ kind: "secondaryLimit", retryAfterSeconds: 30, times: 1 });
     const untilMs = under.github.world.now() + 30_000;
-    const outcome = await apply(message("GitRepoReady", { relation: "same" }));
+    const outcome = await apply(message("GitRepoFailed", { relation: "same" }));
     expect(outcome).toMatchObject({ kind: "retry", notBeforeMs: untilMs, endpointUntilMs: untilMs });
-    await apply(message("GitRepoReady", { relation: "same" }));
+    await apply(message("GitRepoFailed", { relation: "same" }));
     expect(gets()).toBe(0);
     expect(shown(commit)).toHaveLength(2);
   });

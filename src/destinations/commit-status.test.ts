@@ -72,18 +72,23 @@ describe("a status on the deployed commit", () => {
     expect(posts()).toBe(1);
   });
 
-  test("it is found behind a hundred other statuses, whatever the case of its context", async () => {
+  test.each([
+    [150, 2],
+    // The history is cut after ten pages, and the combined status has the rest.
+    [1_100, 11],
+  ])("it is found behind %i other statuses, whatever the case of its context", async (count, reads) => {
     const { shop } = under.github;
     const writer = { account: under.github.world.account("ci"), appId: null };
-    for (let index = 0; index < 150; index += 1) shop.postStatus(commit, { state: "success", context: `ci/${index}` }, writer);
     shop.postStatus(
       commit,
       { state: "success", description: "Deployed to 40/40 clusters", context: context.toUpperCase() },
       writer,
     );
+    for (let index = 0; index < count; index += 1)
+      shop.postStatus(commit, { state: "success", context: `ci/${index % 50}` }, writer);
     await apply(message("GitRepoReady", { relation: "same" }));
     expect(posts()).toBe(0);
-    expect(gets()).toBe(2);
+    expect(gets()).toBe(reads);
   });
 
   test("it is found behind a thousand statuses of another one", async () => {

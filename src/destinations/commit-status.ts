@@ -2,7 +2,7 @@ import type { SendOutcome } from "../core/delivery/stream/outcome.ts";
 import { parseRepositoryKey } from "../core/git/parse-repository.ts";
 import { limits } from "../core/limits.ts";
 import { buildTemplateContext } from "../core/message/event-document.ts";
-import { buildChangeUrl } from "../core/message/links/commit-urls.ts";
+import { buildChangeUrl, buildCommitUrls, setHostPages } from "../core/message/links/commit-urls.ts";
 import { renderUrl } from "../core/message/webhook/render-url.ts";
 import { stripEmoji } from "../core/message/status/strip-emoji.ts";
 import type { CommitStatusConfig } from "../core/notification/rule.ts";
@@ -12,12 +12,21 @@ import type { StatusTemplateContext } from "../core/event-schema/event-data.ts";
 import { toOneLine } from "../core/text/one-line.ts";
 import { isTemplate } from "../core/template/is-template.ts";
 import { renderField } from "../core/template/render-field.ts";
-import { type CommitMark, markCommits, noMark, buildRolloutLink, type MarkContent, type MarkBatch } from "./commit-marks.ts";
+import {
+  type CommitMark,
+  markCommits,
+  buildRolloutLink,
+  type MarkContent,
+  type MarkBatch,
+  type MarkWrite,
+} from "./commit-marks.ts";
 import { formatStatusContext } from "../core/destination/status-context.ts";
 import { type StatusWrite, listStatusWrites } from "./commit-status-writes.ts";
-import type { Destination } from "./destination.ts";
+import type { Attempt, Destination } from "./destination.ts";
 import { renderOrPark, createTemplateFailure } from "./render-or-park.ts";
-import type { HostStatus } from "../ports/git-host.ts";
+import type { HostStatus, HostStatuses, ListedStatus } from "../ports/git-host.ts";
+import { addTagToLink, listOwnIds } from "./mark-authors.ts";
+import { readStatusHistory } from "./status-history.ts";
 
 /** Commit statuses. `listStatusWrites` chooses the status for each commit, and `markCommits` writes them. */
 export const commitStatusDestination: Destination<CommitStatusConfig> = {
@@ -71,22 +80,36 @@ function createStatusMark(
 ): CommitMark {
   const { gitRepo, commit } = attempt.message;
   const statusKey = { repository: parseRepositoryKey(gitRepo.repo), context: shared.context };
+  /** By commit: the id of the newest status that this attempt has read. It saves the detector of other writers a request. */
+  const newestIds = new Map<string, number>();
+  async function* listHistory(statuses: HostStatuses, sha: string): AsyncIterable<ListedStatus> {
+    for await (const it of statuses.history(sha, shared.context)) {
+      newestIds.set(sha, Math.max(it.id, newestIds.get(sha) ?? 0));
+      yield it;
+    }
+  }
   return {
     getSlot: () => `status ${shared.context}`,
     isSingleRequest: true,
+    mayHideOthers: ({ state }) => state === "success",
     getContent: (write) => toMarkContent({ ...write, ...shared }),
-    async read({ statuses }, { sha }) {
-      const found = await statuses.find(sha, shared.context);
-      // The default link is not compared: it can change when the pull request becomes known, which must not cost a write.
-      return found === null ? noMark : { id: 0, ...toMarkContent({ ...found, targetUrl: shared.targetUrl && found.targetUrl }) };
-    },
-    async write({ statuses }, { sha, state, description, priority }) {
-      const targetUrl = shared.targetUrl || buildChangeUrl(attempt.message, sha);
+    read: ({ statuses }, { sha }, known) =>
+      readStatusHistory(listHistory(statuses, sha), {
+        instance: attempt.instance,
+        known,
+        // The default link is not compared: it can change when the pull request becomes known, which must not cost a write.
+        getContent: (found) => toMarkContent({ ...found, targetUrl: shared.targetUrl && found.targetUrl }),
+      }),
+    async write({ statuses }, markWrite) {
+      const { sha, state, description, priority } = markWrite;
+      const link = markWrite.repeats?.link || shared.targetUrl || buildChangeUrl(attempt.message, sha);
+      const targetUrl = state === "success" ? link : buildTaggedLink(markWrite, attempt, { link, linkMax: statuses.linkMax });
       const write = () => statuses.write(sha, { state, description, ...shared, targetUrl }, { gitRepo, priority });
       const upcoming = { ...statusKey, sha, isOwnCommit: sha === commit, isOutcome: state !== "pending", now: io.now() };
       if (io.otherWriters === undefined) await write();
       else {
-        const overwritten = await io.otherWriters.watch(upcoming, statuses, write);
+        const newestId = async (of: string, context: string) => newestIds.get(of) ?? (await statuses.newestId(of, context));
+        const overwritten = await io.otherWriters.watch(upcoming, { newestId }, write);
         if (overwritten !== "") onOtherWriter(overwritten);
       }
       return 0;
@@ -94,6 +117,18 @@ function createStatusMark(
   };
 }
 
-function toMarkContent({ state, description, targetUrl }: HostStatus): MarkContent {
+/** The link with our tag. If there is no link, or the host would drop it for its length, the commit's page carries the tag. */
+function buildTaggedLink(
+  { sha, repeats }: MarkWrite,
+  { instance, message, rule }: Attempt,
+  { link, linkMax = Infinity }: { link: string; linkMax: number | undefined },
+): string {
+  const author = { ids: listOwnIds(instance), hasSucceeded: repeats !== undefined };
+  const tagged = addTagToLink(link, author);
+  if (tagged !== "" && tagged.length <= linkMax) return tagged;
+  return addTagToLink(buildCommitUrls({ ...setHostPages(rule, message), commit: sha }).commitUrl, author);
+}
+
+function toMarkContent({ state, description, targetUrl }: Omit<HostStatus, "context">): MarkContent {
   return { state, text: `${description}\n${targetUrl}` };
 }

@@ -68,6 +68,8 @@ export interface Instance {
   readonly name: string;
   /** The uid of the cluster in which the installation began. */
   readonly cluster: string;
+  /** The uid of the cluster in which it runs now. It differs after a restore into another cluster. */
+  readonly currentCluster?: string;
   readonly shard: string;
 }
 

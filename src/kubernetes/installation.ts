@@ -6,20 +6,20 @@ import type { KubernetesObject } from "./kubernetes-object.ts";
  * Signalman was first installed. Every Delivery stores it, so it moves with them to a new cluster.
  */
 export class Installation {
-  readonly #clusterUid: string;
+  readonly clusterUid: string;
   #restoredId = "";
 
   constructor(clusterUid: string) {
-    this.#clusterUid = clusterUid;
+    this.clusterUid = clusterUid;
   }
 
   get id(): string {
-    return this.#restoredId || this.#clusterUid;
+    return this.#restoredId || this.clusterUid;
   }
 
   /** Another cluster's id wins over this cluster's, because Signalman may have written Deliveries here before the restore. */
   restoreFrom(delivery: KubernetesObject): void {
     const id = getInstallationId(delivery);
-    if (id !== this.#clusterUid) this.#restoredId ||= id;
+    if (id !== this.clusterUid) this.#restoredId ||= id;
   }
 }

@@ -102,6 +102,10 @@ export interface HostStatuses {
   find(sha: string, context: string): Promise<HostStatus | null>;
   /** The id of the status that `find` returns; 0 if there is none. A later status of the commit has a greater id. */
   newestId(sha: string, context: string): Promise<number>;
+  /** All statuses of one context, newest first, including those that a later one has replaced. */
+  history(sha: string, context: string): AsyncIterable<ListedStatus>;
+  /** The length of the longest link that the host accepts, if it has a limit. */
+  readonly linkMax?: number;
   /** Returns the status's id; 0 if it was written, but the response was truncated. */
   write(
     sha: string,
@@ -114,6 +118,11 @@ export interface HostStatus extends CommitState {
   readonly context: string;
   /** "" for no link. */
   readonly targetUrl: string;
+}
+
+export interface ListedStatus {
+  readonly id: number;
+  readonly status: HostStatus;
 }
 
 export type FollowedRef = Pick<MessageGitRepo, "branch" | "revision">;

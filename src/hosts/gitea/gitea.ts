@@ -36,8 +36,9 @@ export const giteaAdapter: RestAdapter = {
     if (rest === undefined) return user;
     if (rest === "") return { full_name: name, default_branch: "main" };
     if (rest.endsWith("/comments")) return posted(pathname).map((it) => ({ ...it, user }));
-    const statuses = posted(pathname.replace(/commits\/(\w+)\/status$/, "statuses/$1"));
-    return { statuses: statuses.map((it) => ({ target_url: "", ...it, status: it["state"] })) };
+    const written = posted(pathname.replace(/commits\/(\w+)\/status(?:es)?$/, "statuses/$1"));
+    const statuses = written.map((it) => ({ target_url: "", ...it, status: it["state"] }));
+    return rest.endsWith("/statuses") ? statuses : { statuses };
   },
 };
 

@@ -72,6 +72,8 @@ const status = z.object({
   target_url: z.string(),
 } satisfies ResponseFields<Gitea.CommitStatus>);
 
+export const statusHistory = z.array(status);
+
 /** The combined status. Its own `state` covers only one page, so it is not read. */
 export const statuses = z
   .object({ statuses: z.array(status).nullable() } satisfies ResponseFields<Gitea.CombinedStatus>)

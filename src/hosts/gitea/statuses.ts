@@ -1,6 +1,7 @@
 import type { CreateStatusOption } from "gitea-js";
-import type { HostStatuses } from "../../ports/git-host.ts";
-import { type ListedStatus, createStatusReaders } from "../shared/listed-statuses.ts";
+import type { z } from "zod";
+import type { HostStatuses, ListedStatus } from "../../ports/git-host.ts";
+import { createStatusReaders } from "../shared/listed-statuses.ts";
 import { encodePath } from "../shared/path.ts";
 import * as responses from "./responses.ts";
 import { refineGiteaError, type GiteaRepository } from "./repository-api.ts";
@@ -8,11 +9,12 @@ import { refineGiteaError, type GiteaRepository } from "./repository-api.ts";
 /** Gitea stores any string as a state. States other than these count as "error", so that none is mistaken for a success. */
 const states = ["pending", "success", "failure"] as const;
 
+type GiteaStatus = z.output<typeof responses.statuses>[number];
+
 export function createGiteaStatuses(repository: GiteaRepository): HostStatuses {
   const { api, root } = repository;
-  async function* listStatuses(sha: string): AsyncIterable<ListedStatus> {
+  async function* listStatuses(sha: string, statuses: AsyncIterable<GiteaStatus>): AsyncIterable<ListedStatus> {
     try {
-      const statuses = api.list(root + encodePath`/commits/${sha}/status`, responses.statuses);
       for await (const { id, context, status, description, target_url } of statuses) {
         const state = states.find((it) => it === status) ?? "error";
         yield { id, status: { context, state, description, targetUrl: target_url } };
@@ -21,8 +23,12 @@ export function createGiteaStatuses(repository: GiteaRepository): HostStatuses {
       throw await refineGiteaError(error, repository, sha);
     }
   }
+  const listNewest = (sha: string) => listStatuses(sha, api.list(root + encodePath`/commits/${sha}/status`, responses.statuses));
+  // Gitea's default order is by time in seconds. Despite its name, "leastindex" lists the newest status first.
+  const listAll = (sha: string) =>
+    listStatuses(sha, api.list(root + encodePath`/commits/${sha}/statuses`, responses.statusHistory, { sort: "leastindex" }));
   return {
-    ...createStatusReaders(listStatuses),
+    ...createStatusReaders({ listNewest, listAll }),
     async write(sha, { state, description, context, targetUrl }) {
       const body = {
         state,

@@ -19,10 +19,19 @@ import {
   getRunningCommit,
   type ShownMark,
   type MarkContent,
+  withheldSuccess,
 } from "../../destinations/commit-marks.ts";
+import {
+  type AuthoredMark,
+  findBlockingMark,
+  formatAuthorTag,
+  isOwnAuthor,
+  listOwnIds,
+  splitAuthorTag,
+} from "../../destinations/mark-authors.ts";
 import { formatStatusContext } from "../../core/destination/status-context.ts";
 import { type StatusWrite, listStatusWrites } from "../../destinations/commit-status-writes.ts";
-import type { Attempt, Destination } from "../../destinations/destination.ts";
+import type { Attempt, Destination, Instance } from "../../destinations/destination.ts";
 import { renderOrPark } from "../../destinations/render-or-park.ts";
 import { getWriterKey } from "../../destinations/writer-key.ts";
 import { type GitHubContext, getRepoParams } from "./context.ts";
@@ -82,16 +91,18 @@ function createCheckRunMark(
   detailsUrl: string,
 ): CommitMark<GitHubRepository> {
   const name = formatStatusContext({ name: instance.name, markName: formatMarkName(config, message) });
-  const externalId = hash("sha256", [instance.cluster, stream].join("\n"), "base64url");
+  const streamId = hash("sha256", [instance.cluster, stream].join("\n"), "base64url");
   return {
     // Another account's run cannot be updated.
     getSlot: () => getCheckRunSlot(name, getWriterKey(rule)),
     isSingleRequest: true,
+    // An update of our run stays hidden if another installation has created a newer run.
+    mayHideOthers: ({ state }) => state === "success" || state === "failure",
     getContent: (write) =>
       toMarkContent({ state: write.state, title: write.description, summary: renderPage(write, message), detailsUrl }),
-    read: (github, { sha }) => fetchCurrentMark(github, { sha, name, externalId, isLinked: detailsUrl !== "" }),
+    read: (github, { sha }) => fetchCurrentMark(github, { sha, name, streamId, instance, isLinked: detailsUrl !== "" }),
     async write(github, write, { id, state: shown }) {
-      const { state } = write;
+      const { state, repeats } = write;
       // A completed run cannot be reopened: GitHub returns 200 but keeps the old outcome (Mergifyio/mergify#1989). So create a
       // new run; GitHub shows the newest run of a name.
       const isUpdated = id !== 0 && (state !== "pending" || shown === "pending");
@@ -101,7 +112,8 @@ function createCheckRunMark(
           ? { status: "in_progress" as const }
           : { status: "completed" as const, conclusion: conclusions[state] }),
         ...(detailsUrl !== "" && { details_url: detailsUrl }),
-        output: { title: write.description, summary: renderPage(write, message) },
+        output: { title: write.description, summary: repeats ? escapeMarkdown(write.description) : renderPage(write, message) },
+        external_id: `${streamId} ${formatAuthorTag({ ids: listOwnIds(instance), hasSucceeded: repeats !== undefined })}`,
         headers: toPriorityHeaders(write.priority),
       };
       if (isUpdated) {
@@ -112,7 +124,6 @@ function createCheckRunMark(
         ...content,
         name,
         head_sha: write.sha,
-        external_id: externalId,
       });
       // A truncated response arrives as a string. The state on GitHub is then unknown.
       if (typeof data.id !== "number") throw new Error("GitHub's response does not contain a check run");
@@ -121,14 +132,35 @@ function createCheckRunMark(
   };
 }
 
+interface RunQuery {
+  readonly sha: string;
+  readonly name: string;
+  readonly streamId: string;
+  readonly instance: Instance;
+  readonly isLinked: boolean;
+}
+
 async function fetchCurrentMark(
   github: GitHubContext,
-  { sha, name, externalId, isLinked }: { sha: string; name: string; externalId: string; isLinked: boolean },
+  { sha, name, streamId, instance, isLinked }: RunQuery,
 ): Promise<ShownMark> {
   const runs = await listOwnCheckRuns(github, { ref: sha, check_name: name, filter: "all" });
-  const ours = runs.find((it) => it.external_id === externalId);
-  if (ours === undefined) return noMark;
-  return { id: ours.id, ...toMarkContent({ ...readRun(ours), detailsUrl: isLinked ? (ours.details_url ?? "") : "" }) };
+  const marks = runs.map(toAuthoredMark);
+  // A run without a tag may be one of ours, from before an upgrade.
+  const isOwn = ({ author }: AuthoredMark) => author === null || isOwnAuthor(author, instance);
+  const blockedBy = findBlockingMark(marks, isOwn);
+  const index = runs.findIndex((it) => it.external_id?.split(" ", 1)[0] === streamId);
+  const ours = runs[index];
+  if (ours === undefined) return { ...noMark, blockedBy };
+  // GitHub shows the newest run. If that is another installation's, our next write needs a new run.
+  const id = marks.slice(0, index).every(isOwn) ? ours.id : noMark.id;
+  if (marks[index]?.author?.hasSucceeded === true) return { id, ...withheldSuccess, blockedBy };
+  return { id, ...toMarkContent({ ...readRun(ours), detailsUrl: isLinked ? (ours.details_url ?? "") : "" }), blockedBy };
+}
+
+function toAuthoredMark(run: ListedCheckRun): AuthoredMark {
+  const { state, title } = readRun(run);
+  return { state, description: title, link: "", author: splitAuthorTag(run.external_id ?? "").author };
 }
 
 type DocumentedCheckRun = RestEndpointMethodTypes["checks"]["get"]["response"]["data"];

@@ -25,9 +25,8 @@ interface Collection {
 const collections: Readonly<Record<string, Collection>> = {
   statuses: {
     postPath: /\/repos\/([^/]+\/[^/]+)\/statuses\/(?<of>[0-9a-f]+)$/,
-    listPath: /\/repos\/([^/]+\/[^/]+)\/commits\/(?<of>[0-9a-f]+)\/status$/,
+    listPath: /\/repos\/([^/]+\/[^/]+)\/commits\/(?<of>[0-9a-f]+)\/statuses$/,
     newestFirst: true,
-    field: "statuses",
   },
   comments: {
     postPath: /\/repos\/([^/]+\/[^/]+)\/issues\/(?<of>\d+)\/comments$/,

@@ -1,25 +1,32 @@
 import { limits } from "../../core/limits.ts";
-import type { HostStatus, HostStatuses } from "../../ports/git-host.ts";
-import { type ListedStatus, createStatusReaders } from "../shared/listed-statuses.ts";
+import type { HostStatus, HostStatuses, ListedStatus } from "../../ports/git-host.ts";
+import { createStatusReaders } from "../shared/listed-statuses.ts";
 import { type GitHubContext, getRepoParams } from "./context.ts";
 import { toPriorityHeaders } from "./throttled-fetch.ts";
 import { paginate } from "./pagination.ts";
 
-/** Reads the combined status, which has only the newest status of each context. One context may hold a thousand. */
-export function createGitHubStatuses(github: GitHubContext): HostStatuses {
-  async function* listStatuses(sha: string): AsyncIterable<ListedStatus> {
-    const statuses = paginate(limits.statusPagesMax, async (paging) => {
-      const { data } = await github.octokit.rest.repos.getCombinedStatusForRef({ ...getRepoParams(github), ref: sha, ...paging });
-      return data.statuses;
-    });
-    for await (const { id, context, state, description, target_url } of statuses) {
-      const texts = { description: description ?? "", targetUrl: target_url ?? "" };
-      yield { id, status: { context, state: state as HostStatus["state"], ...texts } };
-    }
-  }
+interface GitHubStatus {
+  readonly id: number;
+  readonly context: string;
+  readonly state: string;
+  readonly description: string | null;
+  readonly target_url: string | null;
+}
 
+/** The combined status has only the newest status of each context. One context may hold a thousand. */
+export function createGitHubStatuses(github: GitHubContext): HostStatuses {
+  const listNewest = (ref: string) =>
+    listStatuses(
+      async (paging) =>
+        (await github.octokit.rest.repos.getCombinedStatusForRef({ ...getRepoParams(github), ref, ...paging })).data.statuses,
+    );
+  const listAll = (ref: string) =>
+    listStatuses(
+      async (paging) =>
+        (await github.octokit.rest.repos.listCommitStatusesForRef({ ...getRepoParams(github), ref, ...paging })).data,
+    );
   return {
-    ...createStatusReaders(listStatuses, (context) => context.toLowerCase()),
+    ...createStatusReaders({ listNewest, listAll }, (context) => context.toLowerCase()),
     async write(sha, { state, description, context, targetUrl }, options) {
       const { data } = await github.octokit.rest.repos.createCommitStatus({
         ...getRepoParams(github),
@@ -34,4 +41,11 @@ export function createGitHubStatuses(github: GitHubContext): HostStatuses {
       return typeof id === "number" ? id : 0;
     },
   };
+}
+
+async function* listStatuses(fetchPage: Parameters<typeof paginate<GitHubStatus>>[1]): AsyncIterable<ListedStatus> {
+  for await (const { id, context, state, description, target_url } of paginate(limits.statusPagesMax, fetchPage)) {
+    const texts = { description: description ?? "", targetUrl: target_url ?? "" };
+    yield { id, status: { context, state: state as HostStatus["state"], ...texts } };
+  }
 }

@@ -22,6 +22,11 @@ export function createGitLabStatuses(project: GitLabProject): HostStatuses {
       return (await listNewestJobs(project, sha, { name })).map(toStatus)[0] ?? null;
     },
     newestId: async (sha, name) => (await listNewestJobs(project, sha, { name }))[0]?.id ?? 0,
+    async *history(sha, name) {
+      const jobs = await listJobs(project, sha, { name, all: "true" });
+      yield* jobs.toSorted((one, other) => other.id - one.id).map((job) => ({ id: job.id, status: toStatus(job) }));
+    },
+    linkMax,
     // GitLab locks the whole commit for a write, whatever its name.
     write: (sha, { state, context: name, description, targetUrl }, { gitRepo }) =>
       api.withLock(sha, async () => {
@@ -50,15 +55,21 @@ export function createGitLabStatuses(project: GitLabProject): HostStatuses {
 }
 
 /** The newest job of each name. GitLab lists one for each pipeline. */
-async function listNewestJobs({ api, root }: GitLabProject, sha: string, query: RestQuery): Promise<readonly Job[]> {
+async function listNewestJobs(project: GitLabProject, sha: string, query: RestQuery): Promise<readonly Job[]> {
   const newest = new Map<string, Job>();
+  for (const job of await listJobs(project, sha, query)) if (job.id > (newest.get(job.name)?.id ?? 0)) newest.set(job.name, job);
+  return [...newest.values()];
+}
+
+async function listJobs({ api, root }: GitLabProject, sha: string, query: RestQuery): Promise<readonly Job[]> {
+  const jobs: Job[] = [];
   try {
     for await (const job of api.list(root + encodePath`/repository/commits/${sha}/statuses`, responses.jobs, query))
-      if (job.id > (newest.get(job.name)?.id ?? 0)) newest.set(job.name, job);
+      jobs.push(job);
   } catch (error) {
     throw refineError(error);
   }
-  return [...newest.values()];
+  return jobs;
 }
 
 /** A 400 is permanent only if it is about the fields. GitLab also uses it for a lock that timed out, and for a lost race. */

@@ -66,6 +66,7 @@ export class VirtualStage {
   #engine!: Engine;
   readonly #clock: VirtualClock;
   readonly #host: TeamHost;
+  readonly #cluster: string;
   readonly #objects: WatchedObjects;
   readonly #watch: SimulatedWatch;
   readonly #store = new MemoryDeliveryStore();
@@ -84,6 +85,7 @@ export class VirtualStage {
     workloadAccess,
     fleetVersion,
     fleetTimings = recordedTimings,
+    cluster = "judged",
   }: {
     clock: VirtualClock;
     host: TeamHost;
@@ -91,6 +93,8 @@ export class VirtualStage {
     workloadAccess?: WorkloadAccess | undefined;
     fleetVersion?: FleetVersion | undefined;
     fleetTimings?: FleetTimings;
+    /** The uid of the management cluster. */
+    cluster?: string;
   }) {
     const dice = new Dice(seed);
     const nowMs = () => clock.now();
@@ -99,6 +103,7 @@ export class VirtualStage {
     const watch = new SimulatedWatch({ clock, dice: dice.fork("watch"), cuts: { rate: 0, mostMs: 0 }, nowMs, shard: "" });
     this.#clock = clock;
     this.#host = host;
+    this.#cluster = cluster;
     this.#objects = objects;
     this.#watch = watch;
     watch.deliver = (changes) => changes.forEach((change) => this.#engine.feed({ kind: "fleet", change }));
@@ -278,7 +283,7 @@ export class VirtualStage {
       }),
       workloads: this.downstream.reader,
       slots,
-      instance: { name: "", cluster: "judged", shard: "" },
+      instance: { name: "", cluster: this.#cluster, shard: "" },
       note: (effect) => {
         if (effect.kind === "report") this.#saveReport(effect.report);
         if (effect.kind === "note" && effect.note.kind === "defect") this.#defects.push(effect.note.reason);

@@ -39,11 +39,12 @@ export function delegateToSibling(state: DeliveryState, pending: { stream: Strea
 
 function handleStreamResult(
   state: DeliveryState,
-  { key, outcome }: { key: string; outcome: SendOutcome },
+  { key, outcome: result }: { key: string; outcome: SendOutcome },
   now: number,
 ): DeliveryEffect[] {
   const stream = state.streams.get(key);
   if (stream === undefined) return [];
+  const outcome = skipBlockedSuccess(stream, result);
   const { head, rule } = stream;
   const [message] = stream.queue;
   if (message === undefined || rule === null || head.phase !== "sending") return [];
@@ -57,6 +58,12 @@ function handleStreamResult(
   if (hadThread || stream.thread !== null) markUnsaved(state, stream, { isUrgent: true, now });
   markDelivered(state, { stream, message }, now);
   return [{ kind: "note", note: { ...send, ...outcome } }];
+}
+
+/** Another installation may block a success for ever. Under `every`, the messages behind that success must not wait for it. */
+function skipBlockedSuccess({ rule, queue }: StreamState, outcome: SendOutcome): SendOutcome {
+  if (outcome.kind !== "park" || outcome.code !== "OtherWriter") return outcome;
+  return rule?.order === "every" && queue.length > 1 ? { kind: "delivered", remark: outcome.reason } : outcome;
 }
 
 interface FailedSend {
@@ -99,10 +106,15 @@ function handleSendFailure(state: DeliveryState, { stream, send, outcome }: Fail
  */
 const rejectedPauseMinMs = 15_000;
 
+/** The longest pause of a success that another installation blocks. Only a read shows that it has recovered. */
+const blockedPauseMaxMs = 300_000;
+
 function getParkDurationMs(code: ParkCode, parkings: number): number {
   if (code === "SecretMissing") return limits.parkedSecretMs;
+  const growingMs = rejectedPauseMinMs * 2 ** parkings;
+  if (code === "OtherWriter") return Math.min(growingMs, blockedPauseMaxMs);
   const mayBeTransient = code === "Unauthorized" || code === "Refused" || code === "NotFound";
-  return mayBeTransient ? Math.min(rejectedPauseMinMs * 2 ** parkings, limits.parkedMs) : limits.parkedMs;
+  return mayBeTransient ? Math.min(growingMs, limits.parkedMs) : limits.parkedMs;
 }
 
 /** Counts the outcome for the endpoint that got the request, even if the stream has another address by now. */

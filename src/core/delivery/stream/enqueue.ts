@@ -37,7 +37,7 @@ export function addToQueue(stream: QueueOwner, rule: Rule, message: Message): En
 /** Under `every`, all messages wait in order. */
 function enqueueBehind(stream: QueueOwner, message: Message): EnqueueResult {
   appendMessage(stream, message);
-  unparkForOtherCommit(stream, message);
+  unparkForNewMessage(stream, message);
   return { kind: "enqueued", superseded: 0, overflowed: dropOverflow(stream) };
 }
 
@@ -46,7 +46,7 @@ function enqueueReplacing(stream: QueueOwner, rule: Rule, message: Message): Enq
   const superseded = withdrawWaitingMessages(stream);
   if (isQueuedLast(stream, rule, message)) return { kind: "alreadyQueued", superseded, overflowed: 0 };
   appendUnnumbered(stream, message);
-  unparkForOtherCommit(stream, message);
+  unparkForNewMessage(stream, message);
   return { kind: "enqueued", superseded, overflowed: 0 };
 }
 
@@ -79,15 +79,19 @@ function withdrawOutdated(stream: QueueOwner): number {
   if (last === undefined || stream.queue.length === 1 || stream.head.phase === "sending") return 0;
   const superseded = withdrawWaitingMessages(stream) - 1;
   appendUnnumbered(stream, last);
-  unparkForOtherCommit(stream, last);
+  unparkForNewMessage(stream, last);
   return superseded;
 }
 
-/** A stream that was parked for one commit must not delay another commit. */
-function unparkForOtherCommit(stream: QueueOwner, message: Message): void {
-  const { phase, parkedCommit } = stream.head;
-  if (phase === "parked" && stream.queue.length === 1 && parkedCommit !== getMessagePosition(message).commit)
-    markHeadQueued(stream, 0);
+/**
+ * A stream that was parked for one commit must not delay another commit. Another installation blocks only a success, so it must
+ * not delay any later message.
+ */
+function unparkForNewMessage(stream: QueueOwner, message: Message): void {
+  const { phase, parkedFor, parkedCommit } = stream.head;
+  if (phase !== "parked") return;
+  const isOtherCommit = stream.queue.length === 1 && parkedCommit !== getMessagePosition(message).commit;
+  if (isOtherCommit || parkedFor === "OtherWriter") markHeadQueued(stream, 0);
 }
 
 /** Drops the oldest messages that are not in flight until count and bytes are within their bounds. */

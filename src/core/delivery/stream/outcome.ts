@@ -61,6 +61,7 @@ export type ParkCode =
   | "Refused"
   | "Unauthorized"
   | "Gone"
+  | "OtherWriter"
   | "TemplateFailed"
   | "EgressRefused"
   | "NotOnGitHub";
