@@ -6,6 +6,7 @@ import { gitHubUnderTest } from "../../../simulator/faces/github-api-under-test.
 import { exampleWorkflows } from "./example-workflows.ts";
 import { emptyFolder, installNode, released } from "./files.ts";
 import { root, type, typeWell } from "./terminal.ts";
+import { evaluateDefault } from "../action-expression.ts";
 
 type Texts = Readonly<Record<string, string>>;
 interface Action {
@@ -38,7 +39,7 @@ async function step(
   expect(Object.keys(inputs)).toEqual(expect.arrayContaining(Object.keys(given)));
   expect(runs.using).toBe(`node${Number.parseInt(process.versions.node)}`);
   const variables = Object.entries(inputs).map(([name, it]) => {
-    const value = (given[name] ?? it.default ?? "").replace(/\$\{\{ github\.(\w+) \}\}/, (_, key: string) => github[key] ?? "");
+    const value = evaluateDefault(given[name] ?? it.default ?? "", github);
     return [`INPUT_${name.toUpperCase()}`, value] as const;
   });
   return await type([process.execPath, join(actionFolder, runs.main)], {
