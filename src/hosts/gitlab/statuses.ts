@@ -14,6 +14,13 @@ const linkMax = 255;
 /** A status on GitLab is a job in a pipeline of the commit. */
 export function createGitLabStatuses(project: GitLabProject): HostStatuses {
   const { api, root } = project;
+  /** The result of the last `history`, newest first. The write that follows it then needs no read of its own. */
+  let lastRead: { readonly sha: string; readonly name: string; readonly jobs: readonly Job[] } | null = null;
+  const listJobsToWrite = async (sha: string, name: string) => {
+    const read = lastRead;
+    lastRead = null;
+    return read?.sha === sha && read.name === name ? read.jobs : await listNewestJobs(project, sha, { name });
+  };
   return {
     async *list(sha) {
       yield* (await listNewestJobs(project, sha, {})).map(toStatus);
@@ -23,14 +30,15 @@ export function createGitLabStatuses(project: GitLabProject): HostStatuses {
     },
     newestId: async (sha, name) => (await listNewestJobs(project, sha, { name }))[0]?.id ?? 0,
     async *history(sha, name) {
-      const jobs = await listJobs(project, sha, { name, all: "true" });
-      yield* jobs.toSorted((one, other) => other.id - one.id).map((job) => ({ id: job.id, status: toStatus(job) }));
+      const jobs = (await listJobs(project, sha, { name, all: "true" })).toSorted((one, other) => other.id - one.id);
+      lastRead = { sha, name, jobs };
+      yield* jobs.map((job) => ({ id: job.id, status: toStatus(job) }));
     },
     linkMax,
     // GitLab locks the whole commit for a write, whatever its name.
     write: (sha, { state, context: name, description, targetUrl }, { gitRepo }) =>
       api.withLock(sha, async () => {
-        const [job] = await listNewestJobs(project, sha, { name });
+        const [job] = await listJobsToWrite(sha, name);
         const link = targetUrl.length > linkMax ? "" : targetUrl;
         // The text of a running job cannot change, and a repeated outcome would add a job.
         // A write without a link would leave the job's link as it is.
