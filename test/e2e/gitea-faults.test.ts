@@ -61,6 +61,10 @@ function writesInMemory() {
       const newest = new Map(statuses.filter((it) => route.includes(it.sha)).map((it) => [it.context, it]));
       return Response.json({ statuses: [...newest.values()] }, { headers: { "x-total-count": String(newest.size) } });
     }
+    if (/^GET .*\/commits\/\w+\/statuses$/.test(route)) {
+      const all = statuses.filter((it) => route.includes(it.sha)).toReversed();
+      return Response.json(all, { headers: { "x-total-count": String(all.length) } });
+    }
     if (/^GET .*\/comments$/.test(route)) return Response.json(comments.map((body, index) => ({ id: index + 1, body, user })));
     if (/^POST .*\/comments$/.test(route)) return Response.json({ id: comments.push(written.body) }, { status: 201 });
     if (!/^PATCH .*\/comments\/\d+$/.test(route)) return null;

@@ -24,7 +24,7 @@ beforeAll(async () => {
   await product.ready();
   const pullRequestComment = { cherryPicks: true, previews: true, sources: { cart: "acme/cart", vault: "acme/vault" } };
   const destinations = [
-    { name: "status", gitea: { ...world.account(), commitStatus: {} } },
+    { name: "status", gitea: { ...world.account(), commitStatus: { scope: "gitRepo" } } },
     { name: "comment", gitea: { ...world.account(), pullRequestComment } },
   ];
   await world.notify("shop", { timing: { settle: "500ms", errorGrace: "2s" }, destinations });

@@ -9,7 +9,7 @@ test("a wrong token, a wrong server and a missing permission are each reported w
   const blog = await world.repository("blog");
   const use = (account: object) => {
     const destinations = [
-      { name: "status", gitea: { ...account, commitStatus: {} } },
+      { name: "status", gitea: { ...account, commitStatus: { scope: "gitRepo" } } },
       { name: "comment", gitea: { ...account, pullRequestComment: {} } },
       { name: "hook", order: "every", webhook: { url: world.stage.receiverUrl } },
     ];

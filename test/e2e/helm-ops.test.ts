@@ -46,7 +46,7 @@ const events = ["GitRepoReady", "GitRepoFailed", "GitRepoDegraded", "GitRepoRemo
 async function notify(name: string, spec: object): Promise<void> {
   const destinations = [
     { name: "chat", order: "every", events, webhook: { url: `${stage.receiverUrl}/${name}` } },
-    { name: "status", github: { commitStatus: {} } },
+    { name: "status", github: { commitStatus: { scope: "gitRepo" } } },
   ];
   const timing = { settle: "200ms", errorGrace: "500ms" };
   const object = {

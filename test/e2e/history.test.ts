@@ -33,7 +33,7 @@ async function startWithoutHistories() {
   await client.patch(role, { rules: rules.filter((it) => !it.resources.includes("rollouthistories")) });
   await client.request("DELETE", crd);
   const destinations = [
-    { name: "status", github: { commitStatus: {} } },
+    { name: "status", github: { commitStatus: { scope: "gitRepo" } } },
     { name: "history", history: {} },
   ];
   const spec = { timing: { settle: "500ms", errorGrace: "0s" }, destinations };

@@ -14,7 +14,7 @@ import { startProduct } from "./product.ts";
 import { SimulatedStage } from "./simulated-stage.ts";
 import { until } from "./until.ts";
 
-const destinations = [{ name: "status", github: { commitStatus: {} } }];
+const destinations = [{ name: "status", github: { commitStatus: { scope: "gitRepo" } } }];
 
 let stage: SimulatedStage;
 /** The stage's GitHub, over TLS. */

@@ -45,7 +45,7 @@ function notification() {
     gitRepos: { names: ["shop"] },
     timing: { settle: "100ms" },
     destinations: [
-      { name: "status", github: { commitStatus: {} } },
+      { name: "status", github: { commitStatus: { scope: "gitRepo" } } },
       { name: "pr", github: { pullRequestComment: {} } },
       stage.webhook("shop", { format: "template", body, headers: { "X-Commit": "{{short commit}}" } }),
     ],

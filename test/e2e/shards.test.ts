@@ -40,7 +40,7 @@ test("a GitRepo that moves to another shard and back is reported in order and wi
   const spec = {
     timing: { settle: "100ms" },
     destinations: [
-      { name: "status", github: { commitStatus: {} } },
+      { name: "status", github: { commitStatus: { scope: "gitRepo" } } },
       {
         name: "hook",
         events: ["GitRepoReady", "GitRepoFailed", "GitRepoDegraded", "GitRepoRemoved"],

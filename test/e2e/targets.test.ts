@@ -80,7 +80,7 @@ test("targets are reported independently and correctly while clusters join, are 
   });
   const targets = ["prod", "dev"].map((it) => ({ name: it, match: { clusterSelector: { matchLabels: { stage: it } } } }));
   const destinations = [
-    { name: "status", github: { commitStatus: {} } },
+    { name: "status", github: { commitStatus: { scope: "gitRepo" } } },
     { name: "hook", order: "every", webhook: { url: `${stage.receiverUrl}/hook` } },
   ];
   const spec = { timing: { settle: "500ms", notReadyDeadline: "168h" }, targets, destinations };

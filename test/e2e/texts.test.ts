@@ -39,6 +39,7 @@ const destinations = (context: string) => [
     name: "status",
     github: {
       commitStatus: {
+        scope: "gitRepo",
         context,
         description: "{{status.description}} ({{rollout.bundles}} bundle, {{type}})",
         targetUrl: "https://wiki.example.com/{{gitRepo.name}}?on={{target.name}}&of={{commit}}",

@@ -57,7 +57,7 @@ test("wait exits with 1 if the commit fails, and with 0 once it is deployed", as
   const waitsForBroken = waitFor(broken);
   const spec = {
     timing: { settle: "100ms", errorGrace: "0s" },
-    destinations: [{ name: "status", github: { commitStatus: {} } }],
+    destinations: [{ name: "status", github: { commitStatus: { scope: "gitRepo" } } }],
   };
   const body = { apiVersion: "signalman.dev/v1alpha1", kind: "Notification", metadata: { name: "shop" }, spec };
   const path = `/apis/signalman.dev/v1alpha1/namespaces/${namespace}/notifications`;

@@ -95,8 +95,8 @@ export class ChaosWorld {
     await this.mirrored.written();
     const [board, log, chat] = this.#faces.map(({ url }) => `${url}/hook`);
     const destinations = [
-      { name: "status", github: { commitStatus: {} } },
-      { name: "pr", github: { pullRequestComment: {} } },
+      { name: "status", github: { commitStatus: { scope: "gitRepo" } } },
+      { name: "pr", github: { pullRequestComment: { announceFailures: false } } },
       { name: "board", webhook: { url: board } },
       { name: "log", order: "every", events: hookEvents, webhook: { url: log } },
       { name: "chat", webhook: { url: chat } },

@@ -66,7 +66,9 @@ async function reportsRollouts(program: string, context: TestContext): Promise<v
   await stage.product.ready(patienceMs);
   const commits = new Map<string, string>();
   for (const name of Array.from({ length: 20 }, (_, index) => `shop-${index}`)) {
-    stage.notify(name, { destinations: [{ name: "status", github: { commitStatus: {} } }, stage.webhook(name)] });
+    stage.notify(name, {
+      destinations: [{ name: "status", github: { commitStatus: { scope: "gitRepo" } } }, stage.webhook(name)],
+    });
     commits.set(name, await stage.commit(name));
   }
   const isAccepted = (name: string) => stage.condition(name, "Ready").startsWith("True");

@@ -23,7 +23,7 @@ test("a failed change links to its pull request in its statuses, its page and ev
   const link = `${it.host.url}/pull/1`;
   for (const commit of [sha, headSha])
     expect([...it.gitHub.latestStatuses(it.host.fullName, commit).values()]).toMatchObject([
-      { state: "failure", targetUrl: link },
+      { state: "failure", targetUrl: `${link}#:~:signalman=b5cbb993` },
     ]);
   for (const name of presetNames) expect(it.linksOf(name), name).toEqual([link]);
 });

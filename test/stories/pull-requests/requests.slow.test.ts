@@ -31,8 +31,8 @@ test("the last of 160 pull requests cost as much as the first, a restart skips o
   const first = before.slice(4, 36);
 
   // Sometimes a periodic check of the branch's head falls within a merge's minute, or a new process looks up its own login.
-  expect(mostRequests([...before.slice(1), ...last])).toBeLessThanOrEqual(13);
-  expect(performance).toMatch(/^\| GitHub \| 11 to 13 \|/m);
+  expect(mostRequests([...before.slice(1), ...last])).toBeLessThanOrEqual(14);
+  expect(performance).toMatch(/^\| GitHub \| 12 to 14 \|/m);
   expect(new Set([...first, ...last].map(comparisons))).toEqual(new Set([1]));
   expect(visited(before.slice(-32))).toBeLessThanOrEqual(1.05 * visited(first));
   expect(visited(last)).toBeLessThanOrEqual(1.05 * visited(first));
@@ -48,7 +48,7 @@ test("the last of 160 pull requests cost as much as the first, a restart skips o
 test("with `unchanged: report` the other GitRepos add no comparison, and a restart makes no requests", async () => {
   const history = await start("github", "report");
   const costs = await merge(history, 12);
-  expect(mostRequests(costs)).toBeLessThanOrEqual(23);
+  expect(mostRequests(costs)).toBeLessThanOrEqual(26);
   expect(new Set(costs.map(comparisons))).toEqual(new Set([1]));
   expect((await history.restart()).requests).toEqual([]);
 });

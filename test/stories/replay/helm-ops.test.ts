@@ -13,7 +13,7 @@ async function reported(selection: object): Promise<readonly string[]> {
     timing: { errorGrace: "10s" },
     destinations: [
       { name: "hook", events, webhook: { url: "https://hooks.example.com/x" } },
-      { name: "status", github: { commitStatus: {} } },
+      { name: "status", github: { commitStatus: { scope: "gitRepo" } } },
     ],
   };
   const metadata = { name: "charts", namespace: recording.meta.namespace };

@@ -18,7 +18,7 @@ const notification = (namespace: string) => ({
   metadata: { name: "deployments", namespace, uid: "n-1" },
   spec: {
     destinations: [
-      { name: "status", github: { commitStatus: {} } },
+      { name: "status", github: { commitStatus: { scope: "gitRepo" } } },
       { name: "hook", webhook: { url: "https://hooks.example.com/x" } },
     ],
     targets: [
