@@ -12,7 +12,14 @@ test.each([
 ])("the stored pager of a deleted Notification in %s has a tenant's URL: %s", (namespace, isTenantUrl) => {
   const state = newCoreState({ shard: "", repositoryPolicy: allowAnyRepository });
   const notification = { kind: "Notification", namespace, name: "pager" } as const;
-  const stream = newStream({ notification, destination: "pager", target: "", gitRepoNamespace: namespace, gitRepoName: "shop" });
+  const stream = newStream({
+    notification,
+    destination: "pager",
+    target: "",
+    subject: "",
+    gitRepoNamespace: namespace,
+    gitRepoName: "shop",
+  });
   const rule = rebuildPreviousRule(state, stream, { overrides: [], pager: { events: ["AppFailed"], webhook } });
   expect([rule?.isPrevious, rule?.isTenantUrl]).toEqual([true, isTenantUrl]);
 });
