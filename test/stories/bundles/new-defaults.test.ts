@@ -114,3 +114,17 @@ test("by default, a change beside an app that broke before the upgrade gets a su
     ["success", "success"],
   ]);
 });
+
+test("with order: every, a stored message keeps the statuses of its apps over a restart", async () => {
+  const files = bundles({ "apps/cart": "acme/cart:1", "apps/pay": "acme/pay:1" });
+  await using it = await startEstate({ files, isSilent: true });
+  await it.stage.notify("team", { destinations: [{ name: "status", order: "every", github: { commitStatus: {} } }] });
+  await it.merge("Break cart", broken, failsMs);
+  const { front } = it.stage;
+  it.stage.front = async ({ url }, pass) =>
+    url.pathname.includes("/statuses") ? new Response("", { status: 503 }) : await pass();
+  const { sha, headSha } = await it.merge("Pay 2", pay(2), failsMs);
+  it.stage.front = front;
+  await it.stage.restart(failsMs);
+  expect([await it.stateOn(sha), await it.stateOn(headSha)]).toEqual(Array(2).fill(expect.stringMatching(/^success: pay 2/)));
+});

@@ -37,10 +37,16 @@ export const storedGateTime = z.object({
 
 const messageNames = mapFieldNames({ appUpdate: "appNews", sharedUpdate: "sharedNews", alsoAffected: "alsoConcerned" });
 
-type UnstoredField = "isTest" | "gate" | "own" | "sharedWith" | "boardUrl" | "joined";
+type UnstoredField = "isTest" | "gate" | "sharedWith" | "boardUrl" | "joined";
 /** `runningUnreported` is stored as `unheard`, and `commitResults` as `fates`. */
 type StoredFields = Omit<Renamed<Message, typeof messageNames.table>, UnstoredField | "runningUnreported" | "commitResults"> &
   Record<"unheard" | "fates", unknown>;
+
+const storedOwnStatus = z.looseObject({
+  state: z.enum(["pending", "success", "failure", "error"]),
+  description: text,
+  overwrites: z.enum(["anything", "unlessSuccess", "unlessPending", "unsuccessful", "pending"]),
+});
 
 /** A message in a Delivery. A user or another version may have written it, so it is invalid without the fields the core reads. */
 export const storedMessage = z.looseObject({
@@ -111,6 +117,13 @@ export const storedMessage = z.looseObject({
   mayHaveOutcome: z.literal(true).optional(),
   isUnchanged: z.literal(true).optional(),
   isRestated: z.literal(true).optional(),
+  // 0.6.0 stored `heads` as an empty object.
+  own: z
+    .object({
+      commits: z.array(storedOwnStatus.extend({ commit: text })),
+      heads: z.array(z.tuple([number, storedOwnStatus])).catch([]),
+    })
+    .optional(),
 } satisfies Shape<StoredFields>);
 
 /** `storeMessage` and `restoreMessage` translate the fields that the stored format, v1alpha1, names differently. */
@@ -120,12 +133,13 @@ export function storeMessage({
   rollout: { confirming, ...rollout },
   ...message
 }: Message): unknown {
-  const { pullRequests, alsoAffected, forHistory } = message;
+  const { pullRequests, alsoAffected, forHistory, own } = message;
   return messageNames.store({
     ...message,
     pullRequests: pullRequests.map(storePullRequest),
     alsoAffected: alsoAffected?.map(storePullRequest),
     forHistory: forHistory && { ...pickStoredHistoryData(forHistory), pushes: forHistory.pushes?.map(storePullRequest) },
+    own: own && { ...own, heads: [...own.heads] },
     rollout: { ...rollout, holding: confirming },
     unheard: runningUnreported,
     fates: commitResults.map(({ result, ...it }) => ({ ...it, fate: result })),
@@ -135,11 +149,18 @@ export function storeMessage({
 export function restoreMessage({
   unheard,
   fates,
+  own,
   rollout: { holding, ...rollout },
   ...stored
 }: z.infer<typeof storedMessage>): Message {
   const commitResults = fates.map(({ fate, ...it }) => ({ ...it, result: fate }));
-  const restored = { ...messageNames.restore(stored), commitResults, rollout: { ...rollout, confirming: holding } };
+  const ownStatuses = own && { own: { ...own, heads: new Map(own.heads) } };
+  const restored = {
+    ...messageNames.restore(stored),
+    ...ownStatuses,
+    commitResults,
+    rollout: { ...rollout, confirming: holding },
+  };
   const {
     arrivedPullRequests: _arrived,
     departed: _departed,
