@@ -101,7 +101,7 @@ const writesTo = (world: GitHubWorld, name: string) =>
 test("an unlabeled Secret is rejected with a remedy, and the message waits until it is labeled", async () => {
   await create(secrets, "Secret", { metadata: { name: "keys" }, stringData: { token: "ada-token" } });
   await gitRepoOnGhes("keys", { kind: "neverReady", message: "no pods" });
-  await notify("keys", [{ name: "status", github: { commitStatus: {}, ...byToken("keys") } }]);
+  await notify("keys", [{ name: "status", github: { commitStatus: { scope: "gitRepo" }, ...byToken("keys") } }]);
   await until("it is refused", async () => (await condition("keys", "Delivering")).startsWith("False SecretMissing"));
   expect(await condition("keys", "Delivering")).toContain(
     `kubectl label secret keys --namespace ${namespace} signalman.dev/secret=true`,
@@ -116,7 +116,7 @@ test("a GHES with a token: waits for a late Secret, and uses a changed token, al
   // The first rollout never finishes, because a GitRepo that is already deployed when it is first seen is not reported.
   const push = await gitRepoOnGhes("shop", { kind: "neverReady", message: "no pods" });
   await notify("shop", [
-    { name: "status", github: { commitStatus: {}, ...byToken("shop") } },
+    { name: "status", github: { commitStatus: { scope: "gitRepo" }, ...byToken("shop") } },
     { name: "pr", github: { pullRequestComment: {}, ...byToken("shop") } },
   ]);
   await until("it says what is missing", async () => (await condition("shop", "Delivering")).startsWith("False SecretMissing"));
@@ -150,8 +150,8 @@ test("a different App on the second GitHub: its bot writes the check runs and st
   await secret("other-app", { appId: String(app.id), privateKey });
   const byApp = { auth: { appSecretRef: { name: "other-app" } }, apiUrl };
   await notify("web", [
-    { name: "status", github: { commitStatus: {}, ...byApp } },
-    { name: "checks", github: { checkRun: {}, ...byApp } },
+    { name: "status", github: { commitStatus: { scope: "gitRepo" }, ...byApp } },
+    { name: "checks", github: { checkRun: { scope: "gitRepo" }, ...byApp } },
   ]);
   await isInForce("web");
   const sha = await push();
@@ -169,7 +169,7 @@ test("an override with another apiUrl inherits no token, and Signalman's own tok
     spec: {
       gitRepos: { names: ["levels"] },
       timing: { settle: "100ms" },
-      destinations: [{ name: "status", github: { commitStatus: {}, apiUrl, auth: { tokenSecretRef } } }],
+      destinations: [{ name: "status", github: { commitStatus: { scope: "gitRepo" }, apiUrl, auth: { tokenSecretRef } } }],
     },
   });
   const push = await gitRepoOnGhes("levels");
@@ -177,11 +177,11 @@ test("an override with another apiUrl inherits no token, and Signalman's own tok
   await until("the platform's token is used", () => shown("levels", first) === `${success} by ada`);
 
   const evil = `${stage.gitHubUrl}/evil`;
-  await notify("levels", [{ name: "status", github: { commitStatus: {}, apiUrl: evil } }]);
+  await notify("levels", [{ name: "status", github: { commitStatus: { scope: "gitRepo" }, apiUrl: evil } }]);
   await until("it is refused", async () => (await condition("levels", "Ready")).startsWith("False"));
   expect(await condition("levels", "Ready")).toContain("github.apiUrl requires github.auth");
   await secret("tenant", { token: "eve-token" });
-  const own = { name: "status", github: { commitStatus: {}, ...byToken("tenant") } };
+  const own = { name: "status", github: { commitStatus: { scope: "gitRepo" }, ...byToken("tenant") } };
   await stage.client.patch(`${notifications}/levels`, { spec: { destinations: [own] } });
   await isInForce("levels");
   const second = await push();
@@ -195,10 +195,10 @@ test("--repository-policy applies to every GitHub, and no token is sent for a re
   fleet.mirror("elsewhere", repo);
   fleet.addGitRepo("elsewhere", repo);
   await secret("elsewhere", { token: "ada-token" });
-  await notify("elsewhere", [{ name: "status", github: { commitStatus: {}, ...byToken("elsewhere") } }]);
+  await notify("elsewhere", [{ name: "status", github: { commitStatus: { scope: "gitRepo" }, ...byToken("elsewhere") } }]);
   await until("it is refused", async () => (await condition("elsewhere", "Ready")).startsWith("False RepositoryNotAllowed"));
 
-  await notify("own", [{ name: "status", github: { commitStatus: {}, ...byToken("elsewhere") } }]);
+  await notify("own", [{ name: "status", github: { commitStatus: { scope: "gitRepo" }, ...byToken("elsewhere") } }]);
   await fleet.commit("own");
   fleet.addGitRepo("own");
   await until("it says where it is", async () => (await condition("own", "Delivering")).startsWith("False NotInstalled"));

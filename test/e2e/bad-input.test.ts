@@ -15,7 +15,7 @@ const evil = [
 ].join("\n");
 const evilMegabyte = evil.repeat(Math.ceil(1_000_000 / evil.length));
 
-const status = { name: "status", github: { commitStatus: {} } };
+const status = { name: "status", github: { commitStatus: { scope: "gitRepo" } } };
 const comment = { name: "pr", github: { pullRequestComment: {} } };
 const success = "success Deployed to 2/2 clusters";
 

@@ -14,7 +14,7 @@ import { until } from "./until.ts";
 const namespace = "fleet-default";
 const team = "fleet-team";
 const success = "success Deployed to 2/2 clusters";
-const status = { name: "status", github: { commitStatus: {} } };
+const status = { name: "status", github: { commitStatus: { scope: "gitRepo" } } };
 const down: ReceiverBehaviour = { kind: "status", status: 503 };
 
 let stage: Stage;
@@ -251,7 +251,7 @@ test("of two statuses with one context, the newer reports a conflict, and takes 
 test("of two GitRepos with one repository and context, the first by name writes; once it is deleted, the other does", async () => {
   const repo = repoOf("alike-b");
   await fleet.commit("alike-b");
-  const commitStatus = { context: "deploy" };
+  const commitStatus = { context: "deploy", scope: "gitRepo" };
   await notify("alike", { gitRepos: { names: ["alike-*"] }, destinations: [{ name: "status", github: { commitStatus } }] });
   fleet.addGitRepo("alike-a", repo);
   fleet.addGitRepo("alike-b");

@@ -273,7 +273,7 @@ export class LeaderTerm {
       },
       // The id is read for each message, because it is known only after the Deliveries are loaded.
       get instance() {
-        return { ...instance, cluster: installation.id };
+        return { ...instance, cluster: installation.id, currentCluster: installation.clusterUid };
       },
       note,
       signal: this.#held,

@@ -27,7 +27,7 @@ const specOf = (name: string) => ({
   gitRepos: { names: [name] },
   timing: { settle: "500ms" },
   destinations: [
-    { name: "status", gitea: { ...world.account(), commitStatus: {} } },
+    { name: "status", gitea: { ...world.account(), commitStatus: { scope: "gitRepo" } } },
     { name: "comment", gitea: { ...world.account(), pullRequestComment: {} } },
     { name: "hook", order: "every", webhook: { url: `${world.stage.receiverUrl}/${name}` } },
   ],
