@@ -62,6 +62,8 @@ export interface Inheritance {
   readonly closed: readonly string[];
   /** The secret fields that `merged` does not inherit because of the changes in `closed`. */
   readonly withheld: readonly string[];
+  /** Set if the override asks for `errors: full`, and does not get it. */
+  readonly keepsErrorPolicy?: true;
 }
 
 /**
@@ -74,7 +76,13 @@ export function applyOverride(upper: DestinationSpec, override: DestinationOverr
   if (closed.length === 0) return { merged: merge(upper), closed, withheld: [] };
   const merged = merge(stripSecrets(upper));
   const kept = flattenFields(merged);
-  return { merged, closed, withheld: [...flattenFields(merge(upper)).keys()].filter((it) => !kept.has(it)) };
+  const withheld = [...flattenFields(merge(upper)).keys()].filter((it) => !kept.has(it));
+  // Signalman's own account is not among the secrets, and must not publish what the platform withholds.
+  const host = findConfiguredHost(merged);
+  const usesOwnAccount = host !== null && host.spec.auth === undefined;
+  if (usesOwnAccount && closed.includes("errors") && merged.errors === "full")
+    return { merged: { ...merged, errors: upper.errors }, closed, withheld, keepsErrorPolicy: true };
+  return { merged, closed, withheld };
 }
 
 /**

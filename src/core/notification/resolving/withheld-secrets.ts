@@ -22,7 +22,8 @@ export function findWithheldSecrets(
     listTargetDestinations(upper.spec, target).flatMap((destination) => {
       const key = { target, destination: destination.name };
       const inheritance = resolveInheritance(specs, key, trust);
-      if (final.has(destination.name) || inheritance === null || inheritance.withheld.length === 0) return [];
+      if (final.has(destination.name) || inheritance === null) return [];
+      if (inheritance.withheld.length === 0 && inheritance.keepsErrorPolicy !== true) return [];
       // If this spec changes no closed field itself, the workspace's override does, and the problem is shown on that override.
       if (resolveInheritance([upper.spec, spec], key, trust)?.closed.length === 0) return [];
       const path = getDestinationPath(spec, key);
@@ -36,6 +37,11 @@ export function findWithheldSecrets(
 }
 
 function formatMessage({ merged, closed, withheld }: Inheritance, owner: string): string {
+  if (withheld.length === 0)
+    return (
+      `Destination "${merged.name}" sets errors: full, which ClusterNotification ${owner} does not allow with Signalman's account, so ` +
+      `the field has no effect. Remove it, reference your own Secrets in auth, or ask the platform team to add errors to the destination's overridable list.`
+    );
   const result = validateMergedDestination(merged).length > 0 ? "is not sent" : "is sent without those settings";
   return (
     `Destination "${merged.name}" changes ${closed.join(", ")}, so it does not inherit ${withheld.join(", ")} from ClusterNotification ` +
