@@ -150,6 +150,16 @@ export function gitHostContract(start: () => Promise<HostUnderTest>): void {
     }
   });
 
+  test("the history of a context has the replaced statuses and their links, newest first", async () => {
+    const statuses = (["failure", "error", "pending"] as const).map((state) => ({
+      ...status(state, "history"),
+      targetUrl: `https://example.com/a#:~:${state}`,
+    }));
+    for (const it of statuses) await hosted.statuses.write(first, it, about);
+    const history = await all(hosted.statuses.history(first, "history"));
+    expect(history.map((it) => it.status)).toEqual(statuses.toReversed());
+  });
+
   test("statuses of one commit can be written at once, and are read over all pages", async () => {
     const contexts = Array.from({ length: 102 }, (_, index) => `other/${index}`);
     for (let at = 0; at < contexts.length; at += 3)
