@@ -103,7 +103,7 @@ targets:
         muted by Notification fleet-default/deployments: spec.destinations[1].suspend
         match          {"clusterGroup":"prod"}  Notification fleet-default/deployments: spec.targets[0].match
         timing.settle  1m                       Notification fleet-default/deployments: spec.targets[0].timing.settle
-        defaults: events GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack; order latest; github.commitStatus.group gitRepo; github.commitStatus.pullRequestHeads true; github.commitStatus.scope apps; timing.errorGrace 3m; timing.notReadyDeadline 10m; timing.maxHold 10m; modified failure
+        defaults: events GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack; errors full if the repository is private; order latest; github.commitStatus.group gitRepo; github.commitStatus.pullRequestHeads true; github.commitStatus.scope apps; timing.errorGrace 3m; timing.notReadyDeadline 10m; timing.maxHold 10m; modified failure
 
       ClusterNotification deployments, destination "chat" (webhook)
         events        GitRepoReady, GitRepoFailed                                   ClusterNotification deployments: spec.destinations[0].events
@@ -114,7 +114,7 @@ targets:
 
       ClusterNotification deployments, destination "status" (commitStatus)
         muted by Notification fleet-default/deployments: spec.destinations[1].suspend
-        defaults: events GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack; order latest; github.commitStatus.group gitRepo; github.commitStatus.pullRequestHeads true; github.commitStatus.scope apps; timing.settle 15s; timing.errorGrace 3m; timing.notReadyDeadline 10m; timing.maxHold 10m; modified failure
+        defaults: events GitRepoDeploying, GitRepoReady, GitRepoFailed, GitRepoRolledBack; errors full if the repository is private; order latest; github.commitStatus.group gitRepo; github.commitStatus.pullRequestHeads true; github.commitStatus.scope apps; timing.settle 15s; timing.errorGrace 3m; timing.notReadyDeadline 10m; timing.maxHold 10m; modified failure
 
       Not sent because of errors:
         Notification fleet-default/broken: spec.destinations[0].webhook.url: This is not a valid URL. Start with http:// or https:// and a host, percent-encode special characters (%20 for a space), and use {{…}} only after the host. [InvalidUrl]

@@ -172,3 +172,27 @@ spec:
   destinations: ${destinations}
 `;
 }
+
+test.each([
+  ["", "signalman replay: the errors are shown as for a private repository. Any other gets them as with errors: allowlist.\n"],
+  ["errors: allowlist", ""],
+])("a note says if the requests depend on the repository's visibility: %s", async (field, stderr) => {
+  const notification = `apiVersion: signalman.dev/v1alpha1
+kind: Notification
+metadata: { name: deployments }
+spec:
+  destinations:
+    - name: status
+      ${field}
+      gitea:
+        apiUrl: https://gitea.example.com
+        auth: { tokenSecretRef: { name: gitea, key: token } }
+        commitStatus: {}
+`;
+  const ran = await runCommand(
+    replayCommand,
+    ["test/recordings/beside-gitea/chart.jsonl.gz", "--notification", "-"],
+    notification,
+  );
+  expect([ran.stderr, ran.stdout.includes("index.yaml")]).toEqual([stderr, stderr !== ""]);
+});

@@ -31,12 +31,13 @@ async function replayFiles(call: CommandContext): Promise<number> {
     const { gitHubConfirms, name } = settings;
     const commits = given ?? recording.meta.git;
     const input = { recording, commits, notifications: namespaced, settings, gitHubConfirms, name };
-    await replayRecording(
+    const { assumptions } = await replayRecording(
       input,
       (request) => stdout.write(`${JSON.stringify(request)}\n`),
       (reason) => blocked.add(reason),
     );
-    for (const it of [...describeUnusedNotifications(namespaced, recording), ...blocked]) printNote(toOneLine(it));
+    for (const it of [...describeUnusedNotifications(namespaced, recording), ...assumptions, ...blocked])
+      printNote(toOneLine(it));
     if (blocked.size > 0) exitCode = 1;
   }
   return exitCode;

@@ -81,7 +81,7 @@ export async function replayRecording(
   }: ReplayOptions,
   onRequest: (request: ReplayedRequest) => void,
   onBlocked: (reason: string) => void = () => {},
-): Promise<void> {
+): Promise<{ readonly assumptions: readonly string[] }> {
   const clock = new VirtualClock(recording.startedMs);
   const abort = new AbortController();
   const slots = new SlotMemories();
@@ -125,6 +125,7 @@ export async function replayRecording(
   engine.stop();
   abort.abort();
   if (defects.length > 0) throw new Error(`This is a bug in Signalman, please report it: ${defects[0]}`);
+  return { assumptions: hosts.listAssumptions() };
 }
 
 interface PlayOptions {

@@ -32,6 +32,7 @@ export const ownCause = new RegExp(
     raw`dependsOn: bundle ${name} does not exist on the cluster`,
     "the cluster has not picked up the change or is still installing it",
     "Fleet's controller may be down",
+    raw`This is only a test\.`,
     raw`its Bundle was deleted, (?:although it is still in git|and Fleet no longer manages its resources)\. To restore it, use Force Update or push a commit`,
     raw`${resource}: a broken Pod may be blocking the update; delete the Pod`,
     raw`${resource} is missing: drop its ttlSecondsAfterFinished, or make it a Helm hook`,

@@ -122,6 +122,7 @@ describe("each field has the location where it is configured", () => {
     expect(linesOf(traced({ upper: null, lower: alone }, "status ").fields)).toMatchInlineSnapshot(`
       [
         "events = ["GitRepoDeploying","GitRepoReady","GitRepoFailed","GitRepoRolledBack"] < default",
+        "errors = "full if the repository is private" < default",
         "order = "latest" < default",
         "github.commitStatus.group = "gitRepo" < default",
         "github.commitStatus.pullRequestHeads = true < default",

@@ -1,3 +1,4 @@
+import { getErrorPolicy } from "../../destination/error-policy.ts";
 import { formatDuration } from "../../fields/duration.ts";
 import type { Notification } from "../schema/notification.ts";
 import { type Chain, listSpecs } from "./chains.ts";
@@ -66,6 +67,7 @@ const displayOrder = [
   "when",
   "unchanged",
   "untargeted",
+  "errors",
   "order",
   "webhook",
   "history",
@@ -143,13 +145,17 @@ function getAtPath(value: unknown, path: Path): unknown {
 }
 
 /** The rule's fields that can be defaults. Empty strings are omitted. */
-function listDefaults({ events, unchanged, order, config, account }: Rule): readonly TracedField[] {
+function listDefaults(rule: Rule): readonly TracedField[] {
+  const { events, unchanged, order, config, account } = rule;
   const byDefault = (field: Path, value: unknown): TracedField => ({ field, value, from: null });
   const common = [
     byDefault(["events"], [...events]),
     ...(unchanged === "skip" ? [byDefault(["unchanged"], unchanged)] : []),
     byDefault(["order"], order),
   ];
+  const errors = getErrorPolicy(rule);
+  if (errors !== "full")
+    common.push(byDefault(["errors"], errors === "allowlist" ? errors : "full if the repository is private"));
   if (isOnHost(config)) {
     const host = getAccountHostName(account);
     const configured = Object.entries(config).filter(([name, value]) => name !== "type" && value !== "");
