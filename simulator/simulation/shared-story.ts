@@ -78,7 +78,7 @@ const platformSpec = {
   timing,
   destinations: [
     { name: "status", github: { commitStatus: {} } },
-    { name: "pr", github: { pullRequestComment: {} } },
+    { name: "pr", github: { pullRequestComment: { announceFailures: false } } },
     { name: "history", history: {} },
     {
       name: "chat",

@@ -31,8 +31,8 @@ const plainDestinations = [
 
 /** What the chart installs. */
 export const recommendedDestinations = [
-  { name: "status", unchanged: "skip", github: { commitStatus: {} } },
-  { name: "pr", unchanged: "skip", github: { pullRequestComment: {} } },
+  { name: "status", unchanged: "skip", github: { commitStatus: { scope: "apps" } } },
+  { name: "pr", unchanged: "skip", github: { pullRequestComment: { announceFailures: true } } },
   { name: "history", history: {} },
 ] as const;
 

@@ -3,8 +3,8 @@ import { kinds } from "../world/kubernetes-kind.ts";
 
 /** The destinations that the chart installs with `recommended=byApp`. They are written out, because the npm package has no chart. */
 const installed = [
-  { name: "status", unchanged: "skip", github: { commitStatus: {} } },
-  { name: "pr", unchanged: "skip", github: { pullRequestComment: {} } },
+  { name: "status", unchanged: "skip", github: { commitStatus: { scope: "apps" } } },
+  { name: "pr", unchanged: "skip", github: { pullRequestComment: { announceFailures: true } } },
   { name: "history", history: {} },
 ];
 

@@ -154,7 +154,7 @@ export function restoreMessage({
   ...stored
 }: z.infer<typeof storedMessage>): Message {
   const commitResults = fates.map(({ fate, ...it }) => ({ ...it, result: fate }));
-  const ownStatuses = own && { own: { ...own, heads: new Map(own.heads) } };
+  const ownStatuses: object | undefined = own && { own: { ...own, heads: new Map(own.heads) } };
   const restored = {
     ...messageNames.restore(stored),
     ...ownStatuses,
