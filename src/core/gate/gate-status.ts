@@ -1,7 +1,7 @@
 import { buildFailureSentence } from "../message/sentences/failure-sentence.ts";
 import type { CommitResult, GateStatus, PreparedStatus } from "../message/message.ts";
 import { shortenSha } from "../message/sentences/names.ts";
-import { getPublicDescription, prepareStatus } from "../message/public/prepared-status.ts";
+import { prepareStatus } from "../message/public/prepared-status.ts";
 import { formatDuration } from "../fields/duration.ts";
 import { getHealthyForMs, getUnreadyGraceMs } from "./gate-durations.ts";
 import { type Gate, type GateCheck, announcedSlackMs, describeTimerInterruption } from "./gate.ts";
@@ -46,7 +46,7 @@ export function buildCurrentGateStatus(gate: Gate, check: GateCheck): PreparedSt
     const problem = describeTimerInterruption(gate, check);
     if (problem === undefined)
       return prepareStatus("pending", { prefix: `Waiting for the commit to be healthy on every cluster for ${duration}` });
-    return { state: "pending", description: problem.description, publicDescription: getPublicDescription(problem) };
+    return { state: "pending", description: problem.description, publicDescription: problem.publicDescription };
   }
   const prefix =
     getHealthyForMs(rule) < showsClockTimeFromMs

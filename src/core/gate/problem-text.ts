@@ -1,3 +1,4 @@
+import type { PreparedStatus } from "../message/message.ts";
 import { prepareStatus } from "../message/public/prepared-status.ts";
 import type { GateObservation } from "./observation.ts";
 import { parseBundleCause } from "../message/sentences/cause-text.ts";
@@ -9,11 +10,7 @@ const problemLabels: Readonly<Record<string, string>> = {
   Modified: uncapitalize(verdictTexts.edited.label),
 };
 
-/** The texts of a `PreparedStatus`. Releases up to 0.6.0 stored no `publicDescription`. */
-export interface GateProblemText {
-  readonly description: string;
-  readonly publicDescription?: string | undefined;
-}
+export type GateProblemText = Omit<PreparedStatus, "state">;
 
 /** A status text about the first problem, such as `Timer restarted, not ready: berlin: shop-web: the cause`. */
 export function describeGateProblem(prefix: string, { problems }: GateObservation): GateProblemText {

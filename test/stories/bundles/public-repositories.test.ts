@@ -120,6 +120,14 @@ test.each<BundleOutcome>([
   }
 });
 
+test("a gate whose timer restarts names the cause without its text", async () => {
+  await using it = await start({ visibility: "public", destinations: ["gate"] });
+  it.stage.downstream.refusing = ["c1", "c2"];
+  await it.change({ kind: "crashesSoon", message: `cannot connect to ${internal}` });
+  expect(it.written()).toMatch(/Timer restarted.*cannot connect to \[withheld\]/);
+  expect(it.written()).not.toContain("corp");
+});
+
 test("Pod diagnostics keep their cause, without the image", async () => {
   await using it = await start({ visibility: "public" });
   const { number } = await it.merge("Typo", typo, failsMs);

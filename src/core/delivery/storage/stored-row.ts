@@ -57,6 +57,7 @@ export const storedRow = z.looseObject({
     | "hasRun"
     | "previousCause"
     | "moves"
+    | "errorPolicy"
     | "notes"
     | "needsAnnouncement"
     | "link"

@@ -16,6 +16,6 @@ export function prepareStatusWithoutError(status: CommitState): PreparedStatus {
 }
 
 /** The public text of a status. Releases up to 0.6.0 stored none, and any error in their text follows its first colon. */
-export function getPublicDescription(status: { description: string; publicDescription?: string | undefined }): string {
+export function getPublicDescription(status: Omit<PreparedStatus, "state">): string {
   return status.publicDescription ?? status.description.replace(/: .*/s, "");
 }

@@ -23,6 +23,7 @@ test.each([
   "may be held back behind partition canary",
   "on berlin, last check-in at 12:03 UTC on 23 Nov",
   "waiting for shop-db, shop-queue",
+  "dependsOn: bundle shop-db does not exist on the cluster",
   "web crashes: exit code 137, 4 restarts (seen on berlin)",
   "web: no node has enough CPU and memory (seen on berlin)",
   stalledText,
@@ -52,6 +53,11 @@ test.each([
 test("the start of an error is not kept as a bundle or a deadline", () => {
   const cause = toPublicCause({ bundle: "db.corp.example", overdue: "ask Ada", text: "" });
   expect(cause).toMatchObject({ bundle: "[withheld]", overdue: "[withheld]" });
+});
+
+test("a cause keeps the folder of a Job's error", () => {
+  const text = "apps/web: invalid fleet.yaml: line 23: did not find expected key";
+  expect(toPublicCause({ text }).text).toBe(text);
 });
 
 test("a Job's errors name no server", () => {

@@ -23,9 +23,10 @@ export function toPublicCauseLine(text: string): string {
 export function toPublicCause(cause: Cause): Cause {
   const { text, bundle, app, overdue, workload, seenOn } = cause;
   const isFromPods = seenOn !== undefined || workload !== undefined;
+  const redactText = (bundle ?? app) === undefined ? toPublicCauseLine : toPublicError;
   return {
     ...cause,
-    text: isFromPods ? redactPodCause(text) : toPublicError(text),
+    text: isFromPods ? redactPodCause(text) : redactText(text),
     // `parseCause` takes these three from the start of any error, where a server's name or a sentence may be.
     bundle: bundle && redactLocation(bundle),
     app: app && redactLocation(app),
@@ -62,7 +63,7 @@ function redactLocatedErrors(text: string): string {
 
 function redactLocatedError(error: string): string {
   const [prefix = "", name = ""] = /^(\S+): /.exec(error) ?? [];
-  if (!location.test(name)) return redactCauseText(error);
+  if (!location.test(name) || ownCause.test(error)) return redactCauseText(error);
   return prefix + toPublicError(error.slice(prefix.length));
 }
 
