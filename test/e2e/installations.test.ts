@@ -17,7 +17,7 @@ function pagerDuty({ receiverUrl }: SimulatedStage): object {
 }
 
 const status = { name: "status", github: { commitStatus: {} } };
-const comment = { name: "pr", github: { pullRequestComment: {} } };
+const comment = { name: "pr", github: { pullRequestComment: { announceFailures: false } } };
 
 /** Creates the Notification first, so that the GitRepo's first commit is reported. */
 async function follow(stages: readonly SimulatedStage[], destinations: (stage: SimulatedStage) => readonly object[]) {
