@@ -28,7 +28,7 @@ const specOf = (name: string) => ({
   timing: { settle: "500ms" },
   destinations: [
     { name: "status", gitea: { ...world.account(), commitStatus: { scope: "gitRepo" } } },
-    { name: "comment", gitea: { ...world.account(), pullRequestComment: {} } },
+    { name: "comment", gitea: { ...world.account(), pullRequestComment: { announceFailures: false } } },
     { name: "hook", order: "every", webhook: { url: `${world.stage.receiverUrl}/${name}` } },
   ],
 });
@@ -132,7 +132,8 @@ test.concurrent("the same process reports a merge and its rollback to a simulate
   await vi.waitFor(() => expect(notes()).toEqual([expect.stringContaining("is deployed")]), soon);
   world.fleet.setRevision("lab", first);
   await vi.waitFor(() => {
-    expect(notes()).toEqual([expect.stringContaining("was rolled back")]);
+    // The second note announces the rollback to the author.
+    expect(notes()).toEqual([expect.stringContaining("was rolled back"), expect.stringMatching(/rolled back/i)]);
     expect(project.deployments).toMatchObject([first, merged, first].map((sha) => ({ sha, status: "success" })));
     expect(project.jobs.filter((it) => !it.retried)).toMatchObject([
       { sha: first, status: "success" },
