@@ -225,7 +225,7 @@ export async function readTestRecording(name: string): Promise<{ recording: Reco
 
 function destinations(url: string): unknown[] {
   return [
-    { name: "status", github: { commitStatus: {} } },
+    { name: "status", github: { commitStatus: { scope: "gitRepo" } } },
     { name: "hook", webhook: { url } },
   ];
 }
