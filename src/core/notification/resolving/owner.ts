@@ -1,4 +1,5 @@
 import { findConfiguredHost } from "../../destination/host-spec.ts";
+import { isWebhook } from "../../destination/kinds.ts";
 import type { Rule } from "../rule.ts";
 import type { DestinationSpec } from "../schema/destination-spec.ts";
 import { isPlatformNamespace } from "./repository-policy.ts";
@@ -15,6 +16,8 @@ export function setRuleOwner(rule: Rule, configured: DestinationSpec | undefined
   const commentFields = Object.keys(findConfiguredHost(configured)?.spec.pullRequestComment ?? {}).filter(
     (it) => !ownRowFields.has(it),
   );
-  const changesContent = commentFields.length > 0 || Object.keys(configured.webhook ?? {}).length > 0;
+  // In a comment, `errors` applies only to the namespace's own rows.
+  const changesErrors = configured.errors !== undefined && isWebhook(rule.config);
+  const changesContent = commentFields.length > 0 || Object.keys(configured.webhook ?? {}).length > 0 || changesErrors;
   return changesContent || rule.notification.kind === "Notification" ? { ...rule, owner: namespace } : rule;
 }
