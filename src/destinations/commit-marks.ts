@@ -21,7 +21,7 @@ export type { MarkContent };
 export interface ShownMark extends MarkContent {
   /** The id of the object that is updated in place; 0 if there is none. */
   readonly id: number;
-  /** Set by a read, if another installation has a failure or a pending mark in the same place. */
+  /** Set by a read, if another installation has not succeeded in the same place. */
   readonly blockedBy?: BlockingMark | undefined;
   /** Statuses without an author's tag count as ours up to this id (status-history.ts). */
   readonly untaggedUpToId?: number | undefined;
@@ -233,7 +233,7 @@ function remember(progress: SlotProgress, shown: ShownMark): ShownMark {
 
 function createBlockedOutcome({ sha }: StatusWrite, { state }: BlockingMark): WriteOutcome {
   const reason =
-    `Another installation reports commit ${sha.slice(0, 7)} as ${state === "failure" ? "failed" : "pending"} under the same name, so the success is not posted. ` +
+    `Another installation reports commit ${sha.slice(0, 7)} as ${state === "pending" ? "pending" : "not deployed"} under the same name, so the success is not posted. ` +
     `Set a different name for each installation (chart value "name", or SIGNALMAN_NAME)`;
   return { kind: "park", code: "OtherWriter", reason, isCommitSpecific: true };
 }

@@ -129,6 +129,16 @@ test("a failure without a tag on a commit that we had not reported is another's"
   expect([await report(success), getShown()]).toEqual(["OtherWriter", "failure"]);
 });
 
+test("a success does not replace the error with which another installation has closed its failure", async () => {
+  const [east, west] = [start("commitStatus", { cluster: "east" }), start("commitStatus", { cluster: "west" })];
+  await east(failure);
+  const { shop, world } = under.github;
+  const targetUrl = shop.statuses.list(commit)[0]?.targetUrl ?? null;
+  shop.postStatus(commit, { state: "error", context, targetUrl }, { account: world.account("ada"), appId: null });
+  await west(pending);
+  expect([await west(success), getShown()]).toEqual(["OtherWriter", "error"]);
+});
+
 test("a healthy commit costs two writes and one read", async () => {
   const report = start("commitStatus", { cluster: "east" });
   await report(pending);

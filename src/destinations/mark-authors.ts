@@ -20,7 +20,7 @@ export interface AuthoredMark extends CommitState {
   readonly link: string;
 }
 
-/** The failure or pending mark of another installation. A success must not replace it. */
+/** The failure, error or pending mark of another installation. A success must not replace it. */
 export interface BlockingMark extends CommitState {
   readonly link: string;
   /** True if our own mark hides it, or still counts as unfinished for the other installation. It is then written again. */
@@ -78,7 +78,11 @@ export function findBlockingMark<Mark extends AuthoredMark>(
     (it) => it.author?.ids.at(-1),
   );
   const current = [...byAuthor.values()].flatMap((it) => it.slice(0, 1)).filter((it) => it.author?.hasSucceeded !== true);
-  const blocking = current.find((it) => it.state === "failure") ?? current.find((it) => it.state === "pending");
+  const blocking =
+    current.find((it) => it.state === "failure") ??
+    // An error means that the commit was not deployed there. One without a tag may be our own closing status, which can have no link.
+    current.find((it) => it.state === "error" && it.author !== null) ??
+    current.find((it) => it.state === "pending");
   if (blocking === undefined) return undefined;
   const { state, description, link } = blocking;
   const own = marks.find(isOwn);
