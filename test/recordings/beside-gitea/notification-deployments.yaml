@@ -23,7 +23,7 @@ spec:
           caSecretRef:
             name: gitea
             key: ca.crt
-        commitStatus: {}
+        commitStatus: { scope: gitRepo }
     - name: pr
       unchanged: skip
       gitea:
@@ -37,6 +37,7 @@ spec:
             name: gitea
             key: ca.crt
         pullRequestComment:
+          announceFailures: false
           cherryPicks: true
           previews: true
           sources:

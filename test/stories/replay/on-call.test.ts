@@ -19,7 +19,10 @@ async function toldOf(name: string, target: string, as = (it: Recording) => it) 
   const targets = ["dev", "test", "prod"].map((env) => ({ name: env, match: { clusterSelector: { matchLabels: { env } } } }));
   const gitea = { apiUrl: "https://gitea.example.com", auth: { tokenSecretRef: { name: "gitea", key: "token" } } };
   const notifications = [
-    notification("deployments", { targets, destinations: [{ name: "status", gitea: { ...gitea, commitStatus: {} } }] }),
+    notification("deployments", {
+      targets,
+      destinations: [{ name: "status", gitea: { ...gitea, commitStatus: { scope: "gitRepo" } } }],
+    }),
     ...["slack", "pagerduty"].map((it) => notification(it, { ...recipeSpec(it), targetsFrom: "deployments" })),
   ];
   const [recording, commits] = [as(await readRecording(`${file}.jsonl.gz`)), await readCommits(`${file}.commits.jsonl`)];

@@ -7,7 +7,7 @@ import { recordingsFolder } from "./replayed.ts";
 
 const gitea = { apiUrl: "https://gitea.example.com/api/v1", auth: { tokenSecretRef: { name: "gitea", key: "token" } } };
 const destinations = [
-  { name: "status", gitea: { ...gitea, commitStatus: {} } },
+  { name: "status", gitea: { ...gitea, commitStatus: { scope: "gitRepo" } } },
   { name: "history", history: {} },
 ];
 
