@@ -26,8 +26,6 @@ export interface WatchFleetOptions {
    * shard sees all GitRepos, Clusters, ClusterGroups and Notifications.
    */
   readonly shard: string | null;
-  /** Fleet's `agentCheckinInterval`, which is not in any watched object. */
-  readonly checkinIntervalMs?: number;
   /** Kinds that cannot be read here (missing-kinds.ts). They are not watched. */
   readonly unreadableKinds?: ReadonlyMap<FleetObjectKind, unknown>;
   readonly onFleetChange: (change: FleetChange) => void;
@@ -123,14 +121,14 @@ export function watchFleet(options: WatchFleetOptions): FleetWatch {
 }
 
 function reflectFleetKind({ kind, resource, isSharded, after }: StartedKind, options: WatchFleetOptions): Reflector<FleetRecord> {
-  const { shard, checkinIntervalMs, onFleetChange } = options;
+  const { shard, onFleetChange } = options;
   const report = (change: RecordChange) => onFleetChange(shard === null ? change : filterByShard(change, shard));
   const versions = new BundleContentCache();
   return new Reflector<FleetRecord>({
     ...getCommonOptions(resource, options),
     after,
     ...(isSharded && shard !== null ? { labelSelector: shard === "" ? `!${shardLabel}` : `${shardLabel}=${shard}` } : {}),
-    project: (object) => projectObject(object, { kind, checkinIntervalMs, readContent: versions.get }),
+    project: (object) => projectObject(object, { kind, readContent: versions.get }),
     onChange(change) {
       if (change.kind === "put") return report({ kind: "put", record: change.record });
       versions.delete(change.uid);
