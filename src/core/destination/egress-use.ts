@@ -42,12 +42,19 @@ export function getWebhookEgressUse(config: WebhookConfig, { isTenantUrl }: Omit
   return { isTenantUrl: isTenantUrl === true, hasCredentials };
 }
 
-/** `X-Api-Key`, `access_token` or `sig`, but not `X-Author`. */
-const credentialName = /(?:key|token|secret|passw(?:or)?d|credentials?|signature|(?:^|[-_])(?:auth|authorization|sig|pass))$/i;
+/** `X-Api-Key`, `access_token`, `sig` or Azure's `code`, but not `X-Author`. */
+const credentialName =
+  /(?:key|token|secret|passw(?:or)?d|credentials?|signature|(?:^|[-_])(?:auth|authorization|sig|pass))$|^code$/i;
 
-/** True if a header or a query parameter is named like a credential. A template inserts only the data of the event. */
-function hasInlineCredential({ headers, query = {}, url }: WebhookConfig): boolean {
-  const urlQuery = new URLSearchParams(/\?(.*)/s.exec(url)?.[1]);
-  const fields = [...Object.entries(headers), ...Object.entries(query), ...urlQuery];
+/** The token of an incoming webhook: Slack's path, or a long segment with letters and digits. */
+const credentialPath = /\/services\/T\w*\/B\w*\/\w|[^/]\/(?=[\w-]*\d)(?=[\w-]*[a-z])[\w-]{20,}(?:$|\/)/i;
+const literalJsonField = /"([\w-]{1,100})"\s*:\s*"([^"{]*)"/g;
+
+/** True if the path or a named field holds a literal credential. A template inserts only the data of the event. */
+function hasInlineCredential({ headers, query = {}, url, body }: WebhookConfig): boolean {
+  const [, address = "", search = ""] = /^([^?]*)(.*)/s.exec(url) ?? [];
+  if (credentialPath.test(address)) return true;
+  const bodyFields = Array.from(body.matchAll(literalJsonField), ([, name = "", value = ""]) => [name, value] as const);
+  const fields = [...Object.entries(headers), ...Object.entries(query), ...new URLSearchParams(search), ...bodyFields];
   return fields.some(([name, value]) => credentialName.test(name) && value !== "" && !isTemplate(value));
 }
