@@ -1,4 +1,3 @@
-import { evictOldest } from "../../git/evict-oldest.ts";
 import type { BundleDeploymentRecord, BundleRecord, DeploymentErrors, SecretAccess } from "../bundle-record.ts";
 import type { ConditionRecord } from "../condition.ts";
 import { isPlatformNamespace } from "../platform-namespace.ts";
@@ -15,7 +14,7 @@ type SecretUse = "none" | "possible" | "unknown";
 
 interface BundleContents {
   readonly uid: string;
-  readonly accessById: Map<string, SecretAccess>;
+  readonly accessById: ReadonlyMap<string, SecretAccess>;
 }
 
 /**
@@ -102,12 +101,10 @@ export class SecretValueFilter {
   }: BundleRecord): readonly BundleDeploymentRecord[] {
     if (contentId === undefined) return [];
     const key = toObjectKey(namespace, name);
-    const accessById = this.#contents.get(key)?.accessById ?? new Map<string, SecretAccess>();
-    const isNew = !accessById.delete(contentId);
-    accessById.set(contentId, secretAccess);
-    evictOldest(accessById, contentsMax);
-    this.#contents.set(key, { uid, accessById });
-    if (!isNew) return [];
+    const known = this.#contents.get(key)?.accessById ?? new Map<string, SecretAccess>();
+    const newestOthers = [...known].filter(([id]) => id !== contentId).slice(1 - contentsMax);
+    this.#contents.set(key, { uid, accessById: new Map(newestOthers).set(contentId, secretAccess) });
+    if (known.has(contentId)) return [];
     const waiting = [...(this.#waiting.get(key) ?? [])].flatMap((it) => this.#originals.get(it) ?? []);
     return waiting.filter((it) => getContentId(it) === contentId).map((it) => this.#filterDeployment(it));
   }
