@@ -14,6 +14,7 @@ export const resources = {
   clusters: { ...fleet, plural: "clusters" },
   clusterGroups: { ...fleet, plural: "clustergroups" },
   gitRepoRestrictions: { ...fleet, plural: "gitreporestrictions" },
+  imageScans: { ...fleet, plural: "imagescans" },
   fleetPolicies: { ...fleet, plural: "policies" },
   jobs: { group: "batch", version: "v1", plural: "jobs" },
   notifications: { ...signalman, plural: "notifications" },

@@ -27,22 +27,24 @@ export class SecretOwnerFinder {
 
   async find(secret: SecretName): Promise<SecretOwner> {
     const { namespace } = secret;
-    const [object, clusters, gitRepos, helmOps, restrictions, policies] = await Promise.all([
+    const [object, clusters, gitRepos, helmOps, restrictions, policies, scans] = await Promise.all([
       this.#reader.get(resources.secrets, secret),
       this.#listClusters(namespace),
       this.#list(resources.gitRepos, namespace),
       this.#list(resources.helmOps, namespace),
       this.#list(resources.gitRepoRestrictions, namespace),
       this.#list(resources.fleetPolicies, namespace),
+      this.#list(resources.imageScans, namespace),
     ]);
     const sources = [
       ...orEmpty(gitRepos).map((it) => projectObject(it, { kind: "GitRepo" })),
       ...orEmpty(helmOps).map((it) => projectObject(it, { kind: "HelmOp" })),
     ].filter((it) => it?.kind === "GitRepo");
     const defaults = [...orEmpty(restrictions), ...orEmpty(policies)].flatMap(listPolicySecrets);
-    if (isFleetCredential(sources, secret) || defaults.includes(secret.name)) return "fleet";
+    const scanSecrets = orEmpty(scans).map((it) => toObject(toObject(it["spec"])["secretRef"])["name"]);
+    if (isFleetCredential(sources, secret) || [...defaults, ...scanSecrets].includes(secret.name)) return "fleet";
     if (isKubeconfig(toObject(object)) || orEmpty(clusters).some((it) => isUsedByCluster(secret, it))) return "cluster";
-    return [clusters, gitRepos, helmOps, restrictions, policies].includes(forbidden) ? "unknown" : "none";
+    return [clusters, gitRepos, helmOps, restrictions, policies, scans].includes(forbidden) ? "unknown" : "none";
   }
 
   /** A Cluster can name a Secret in another namespace. */

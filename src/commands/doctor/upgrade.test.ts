@@ -111,6 +111,7 @@ describe("a Secret without the label", () => {
   const kubeconfig = "clusters:\n- name: a\nusers:\n- name: a\n";
   const owners: Record<string, (stage: DoctorStage) => void> = {
     "a GitRepoRestriction": (it) => it.put({ kind: "GitRepoRestriction", metadata, defaultClientSecretName: "hook" }),
+    "an ImageScan": (it) => it.put({ kind: "ImageScan", metadata, spec: { secretRef: { name: "hook" } } }),
     "a Policy": (it) => it.put({ kind: "Policy", metadata, helmOp: { defaultHelmSecretName: "hook" } }),
     "a Cluster": (it) => it.put({ kind: "Cluster", metadata, spec: { kubeConfigSecret: "hook" } }),
     "a Cluster in another namespace": (it) =>

@@ -60,6 +60,7 @@ const needed: Readonly<Record<keyof typeof resources, Readonly<Record<string, re
   // Only `doctor` and `send` read these, with the user's own permissions.
   pods: {},
   gitRepoRestrictions: {},
+  imageScans: {},
   fleetPolicies: {},
   services: {},
   prometheuses: {},

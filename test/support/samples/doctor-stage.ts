@@ -34,6 +34,7 @@ const installKinds = [
   ...["ConfigMap", "Pod", "Service"].map((it) => builtIn("", it)),
   builtIn("apps", "Deployment"),
   builtIn("fleet.cattle.io", "GitRepoRestriction"),
+  builtIn("fleet.cattle.io", "ImageScan"),
   { ...builtIn("fleet.cattle.io", "Policy"), plural: "policies" },
   ...["PrometheusRule", "PodMonitor", "ThanosRuler"].map((it) => builtIn(monitoring, it)),
   { ...builtIn(monitoring, "Prometheus"), plural: "prometheuses" },
