@@ -72,12 +72,39 @@ test.each(["before", "after"])(
   },
 );
 
-test("an upgrade from a version that quoted the value pages nobody again, and removes the value from the comment", async () => {
+/** Until the returned spy is restored, every chart counts as ordinary, as in 0.6.0. */
+function actAsOldVersion() {
   const { filterChange } = Object.getOwnPropertyDescriptors(SecretValueFilter.prototype);
-  const ignoreLookup = vi.spyOn(SecretValueFilter.prototype, "filterChange").mockImplementation(function (this: unknown, change) {
+  return vi.spyOn(SecretValueFilter.prototype, "filterChange").mockImplementation(function (this: unknown, change) {
     if (change.kind !== "put" || change.record.kind !== "Bundle") return filterChange.value!.call(this, change);
     return filterChange.value!.call(this, { ...change, record: { ...change.record, secretAccess: "none" } });
   });
+}
+
+test.each([
+  ["0.6.0", withLookup, []],
+  ["this version", withTypo, ["slack", "pager"]],
+])("a page that %s has queued is sent after a restart, and quotes no Secret", async (version, template, quoting) => {
+  const ignoreLookup = actAsOldVersion();
+  await using it = await startWithChart();
+  const { receiver } = it.stage;
+  it.stage.receiver = () => ({ status: 503, headers: {}, body: "" });
+  await it.breakChart(template);
+  it.stage.kill();
+  ignoreLookup.mockRestore();
+  it.stage.receiver = receiver;
+  const toOldFormat = (stream: string) => stream.replace(',"chartsRead":true', "");
+  if (version === "0.6.0")
+    it.stage.loaded = (all) =>
+      all.map(({ spec, ...rest }) => ({ ...rest, spec: { ...spec, streams: spec.streams.map(toOldFormat) } }));
+  await it.stage.restart(failsMs);
+  expect(it.openAlerts()).toContain("prod/pay");
+  expect((await it.findText("hunter2")).filter((name) => name === "slack" || name === "pager")).toEqual(quoting);
+  expect(await it.findText("known to be private")).toEqual([]);
+});
+
+test("an upgrade from a version that quoted the value pages nobody again, and removes the value from the comment", async () => {
+  const ignoreLookup = actAsOldVersion();
   await using it = await startWithChart();
   await it.breakChart(withLookup);
   expect(await it.findText(value)).toEqual(everywhere);

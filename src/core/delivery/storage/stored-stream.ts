@@ -11,6 +11,7 @@ import { listPossiblePositions } from "../stream/receiver-position.ts";
 import { getDestinationTraits } from "../../destination/traits.ts";
 import { restoreReportedApps, storeReportedApps, storedReportedApps } from "./stored-apps.ts";
 import { buildLegacyJournal, restoreJournal, storeJournal, storedJournal } from "./stored-journal.ts";
+import { redactUnsentMessages } from "../../legacy/queued-errors.ts";
 import { sanitizeLegacyErrors } from "../../legacy/stream-errors.ts";
 import { restoreMessage, storeMessage, storedMessage } from "./stored-message.ts";
 import { listUnreportedPullRequests } from "./intent.ts";
@@ -113,6 +114,8 @@ const storedStream = z.object({
   revision: z.number(),
   /** Absent if an earlier version stored the stream, with errors as Fleet wrote them. */
   errorsRead: z.literal(true).optional(),
+  /** Absent if the stream has no message, or if 0.6.0 or earlier stored it, with errors that may quote a `lookup`. */
+  chartsRead: z.literal(true).optional(),
 });
 
 /**
@@ -122,6 +125,7 @@ const storedStream = z.object({
 export function storeStream(stream: StreamState): string {
   // Another shard may take over the stream only when no message is in flight.
   const isStillOurs = stream.orphanedFor === "moved" && stream.head.phase === "sending";
+  const messages = selectMessagesToStore(stream);
   const stored: Readonly<Record<Exclude<keyof z.infer<typeof storedStream>, "missed" | "touched">, unknown>> = {
     identity: stream.identity,
     gitRepoUid: stream.gitRepoUid,
@@ -143,7 +147,7 @@ export function storeStream(stream: StreamState): string {
     history: storeJournal(stream.journal),
     sequence: stream.sequence,
     installation: stream.installation || undefined,
-    queue: selectMessagesToStore(stream).map(storeMessage),
+    queue: messages.map(storeMessage),
     unanswered: stream.unanswered && storeMessage(stream.unanswered),
     triedSinceMs: stream.triedSinceMs,
     shownText: stream.shownText,
@@ -168,6 +172,7 @@ export function storeStream(stream: StreamState): string {
     gate: stream.gate,
     revision: stream.revision,
     errorsRead: true,
+    chartsRead: messages.length > 0 || stream.unanswered !== null ? true : undefined,
   };
   return JSON.stringify(stored);
 }
@@ -193,7 +198,7 @@ export function restoreStream(text: string): StreamState | null {
   const parsed = parseStored(text);
   if (parsed === null) return null;
   const { deployed, missed, touched, ledger, told, apps, heldBack, ...rest } = parsed;
-  const { unheard, rollout, queue, unanswered, errorsRead, history, row, deployedRow, ...stored } = rest;
+  const { unheard, rollout, queue, unanswered, errorsRead, chartsRead, history, row, deployedRow, ...stored } = rest;
   const journal = history === undefined ? buildLegacyJournal(JSON.parse(text)) : restoreJournal(history);
   const stream: StreamState = {
     ...newStream(stored.identity),
@@ -215,6 +220,7 @@ export function restoreStream(text: string): StreamState | null {
     ...stream,
     ledger:
       ledger === undefined ? buildLegacyLedger({ ...stream, missed, touched }) : restoreLedger(ledger, journal.lastRun?.bundles),
+    ...(chartsRead !== true && redactUnsentMessages(stream)),
     ...(errorsRead !== true && sanitizeLegacyErrors(stream)),
     hasOpenFailure: stream.hasOpenFailure || mayHaveFailed,
     // Loaded intents cover no message: until our first write, a late write by the previous Lease holder can still remove them.

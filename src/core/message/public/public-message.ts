@@ -9,6 +9,9 @@ import { addPublicHint, toPublicCauseLine, toPublicError } from "./public-error.
 // The form of a message and of a comment's row for a repository that is not known to be private. Every text that a destination
 // writes is made from these two values, so no template and no destination needs its own redaction.
 
+/** Adds a line that explains the gaps in a redacted error. */
+type AddHint = typeof addPublicHint;
+
 /** The fields of `Value` that are not flags or numbers. */
 type TextField<Value> = {
   [Field in keyof Value]-?: NonNullable<Value[Field]> extends boolean | number ? never : Field;
@@ -19,33 +22,36 @@ type TextField<Value> = {
  * compile until it is in one of the two places.
  */
 type Redactions<Value, WithoutError extends keyof Value> = {
-  readonly [Field in Exclude<TextField<Value>, WithoutError>]: (value: NonNullable<Value[Field]>) => Value[Field];
+  readonly [Field in Exclude<TextField<Value>, WithoutError>]: (
+    value: NonNullable<Value[Field]>,
+    addHint: AddHint,
+  ) => Value[Field];
 };
 
 function createRedaction<Value extends object, WithoutError extends keyof Value>(
   redactions: Redactions<Value, WithoutError>,
-): (value: Value) => Value {
-  const fields = Object.entries(redactions) as [keyof Value, (value: unknown) => Value[keyof Value]][];
-  return (value) => {
+): (value: Value, addHint?: AddHint) => Value {
+  const fields = Object.entries(redactions) as [keyof Value, (value: unknown, addHint: AddHint) => Value[keyof Value]][];
+  return (value, addHint = addPublicHint) => {
     const redacted = { ...value };
     for (const [field, redact] of fields) {
-      if (value[field] !== undefined && value[field] !== null) redacted[field] = redact(value[field]);
+      if (value[field] !== undefined && value[field] !== null) redacted[field] = redact(value[field], addHint);
     }
     return redacted;
   };
 }
 
-function redactFullError(text: string): string {
-  return addPublicHint(toPublicCauseLine(text), text);
+function redactFullError(text: string, addHint: AddHint): string {
+  return addHint(toPublicCauseLine(text), text);
 }
 
-function redactClusterError(text: string): string {
-  return addPublicHint(toPublicError(text), text);
+function redactClusterError(text: string, addHint: AddHint): string {
+  return addHint(toPublicError(text), text);
 }
 
 const redactFailure = createRedaction<Failure, "kind" | "uninstalled" | "causeCommit">({
   message: redactFullError,
-  clusters: (clusters) => clusters.map((it) => ({ ...it, message: redactClusterError(it.message) })),
+  clusters: (clusters, addHint) => clusters.map((it) => ({ ...it, message: redactClusterError(it.message, addHint) })),
 });
 
 const redactRollout = createRedaction<
@@ -62,12 +68,12 @@ const redactEntryState = createRedaction<
 >({
   jobError: toPublicCauseLine,
   wait: (wait) => ({ ...wait, reason: toPublicCauseLine(wait.reason) }),
-  failure: (failure) => ({ ...failure, failureMessage: redactFullError(failure.failureMessage) }),
+  failure: (failure, addHint) => ({ ...failure, failureMessage: redactFullError(failure.failureMessage, addHint) }),
   crash: (crash) => ({ ...crash, text: toPublicCauseLine(crash.text) }),
 });
 
-function redactPullRequests(pullRequests: readonly NamedPullRequest[]): readonly NamedPullRequest[] {
-  return pullRequests.map((it) => (it.state === undefined ? it : { ...it, state: redactEntryState(it.state) }));
+function redactPullRequests(pullRequests: readonly NamedPullRequest[], addHint: AddHint): readonly NamedPullRequest[] {
+  return pullRequests.map((it) => (it.state === undefined ? it : { ...it, state: redactEntryState(it.state, addHint) }));
 }
 
 const redactAppUpdate = createRedaction<
