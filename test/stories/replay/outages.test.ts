@@ -12,7 +12,7 @@ import { recordingsFolder, runOnMs } from "./replayed.ts";
 const gitea = { apiUrl: "https://gitea.example.com/api/v1", auth: { tokenSecretRef: { name: "gitea", key: "token" } } };
 const deployments = {
   targets: [{ name: "prod", match: { clusterName: "prod1" } }],
-  destinations: [{ name: "comment", unchanged: "skip", gitea: { ...gitea, pullRequestComment: {} } }],
+  destinations: [{ name: "comment", unchanged: "skip", gitea: { ...gitea, pullRequestComment: { announceFailures: false } } }],
 };
 
 /** What the chat, the pager and the comments got from a second of a recording on, as "178 slack ⚠️ …". */
