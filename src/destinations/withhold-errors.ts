@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { SendOutcome } from "../core/delivery/stream/outcome.ts";
-import { type ErrorPolicy, getErrorPolicy } from "../core/destination/error-policy.ts";
+import { type ErrorPolicy, getErrorPolicy, isRepositoryUrl } from "../core/destination/error-policy.ts";
+import { isWebhook } from "../core/destination/kinds.ts";
 import type { CommentRow } from "../core/message/comment/comment-row.ts";
 import { toPublicMessage, toPublicRow } from "../core/message/public/public-message.ts";
 import { listAffectedPullRequests } from "../core/message/pull-request-view.ts";
@@ -15,10 +16,10 @@ import { isKnownPrivate, VisibilityPendingError } from "./repository-visibility.
  */
 export async function applyWithErrorPolicy(
   destination: Destination<DestinationConfig>,
-  { attempt, io }: { readonly attempt: Attempt; readonly io: DestinationIo },
+  { attempt, io: givenIo }: { readonly attempt: Attempt; readonly io: DestinationIo },
   signal: AbortSignal,
 ): Promise<SendOutcome> {
-  const policy = getErrorPolicy(attempt.rule);
+  const { policy, io } = await resolveErrorPolicy(attempt, givenIo, signal);
   const allowsErrors = async (it: ErrorPolicy) =>
     it === "full" || (it === "fullIfPrivate" && (await isKnownPrivate(attempt, io, signal)));
   const selectRow = async (row: CommentRow) => {
@@ -44,4 +45,23 @@ export async function applyWithErrorPolicy(
     if (error instanceof VisibilityPendingError) return error.outcome;
     throw error;
   }
+}
+
+/**
+ * A URL in a Secret may be a repository's too. The returned `io` gives the webhook the same value, or the same error, so the
+ * message goes to the URL that was checked.
+ */
+async function resolveErrorPolicy(
+  { rule, config }: Attempt,
+  io: DestinationIo,
+  signal: AbortSignal,
+): Promise<{ readonly policy: ErrorPolicy; readonly io: DestinationIo }> {
+  const policy = getErrorPolicy(rule);
+  if (policy !== "full" || rule.errors !== undefined || !isWebhook(config) || config.urlSecret === null) return { policy, io };
+  const { urlSecret } = config;
+  const url = io.readSecret(urlSecret, signal);
+  const readSecret: DestinationIo["readSecret"] = (reference, abort) =>
+    isDeepStrictEqual(reference, urlSecret) ? url : io.readSecret(reference, abort);
+  const isRepository = await url.then(isRepositoryUrl, () => false);
+  return { policy: isRepository ? "allowlist" : "full", io: { ...io, readSecret } };
 }

@@ -3,7 +3,7 @@ import { clusterNotification, gitRepo, notification } from "../../../test/module
 import { recipeSpec } from "../../../test/support/samples/recipe.ts";
 import { createRepositoryPolicy } from "../notification/resolving/repository-policy.ts";
 import { resolveRules } from "../notification/resolving/resolve.ts";
-import { getErrorPolicy } from "./error-policy.ts";
+import { getErrorPolicy, isRepositoryUrl } from "./error-policy.ts";
 
 test.each([
   ["slack", "full"],
@@ -18,6 +18,19 @@ test.each([
   const { destinations } = recipeSpec(name);
   const { rules } = resolveRules([notification(JSON.stringify({ destinations }))]).getRules(gitRepo());
   expect(rules.map(getErrorPolicy)).toEqual([expected]);
+});
+
+test.each([
+  ["https://api.github.com/repos/a/b/actions/workflows/x.yml/dispatches", true],
+  ["https://gitea.example.com/api/v1/repos/a/b/releases", true],
+  ["https://gitlab.example.com/api/v4/projects/a%2Fb/wikis", true],
+  ["https://api.bitbucket.org/2.0/repositories/a/b/pullrequests/1/comments", true],
+  ["https://git.example.com/rest/api/latest/projects/A/repos/b/pull-requests", true],
+  ["https://dev.azure.com/a/b/_apis/git/repositories/c/pullRequests/1/threads", true],
+  ["https://pubsub.googleapis.com/v1/projects/a/topics/b:publish", false],
+  ["https://hooks.slack.com/services/T/B/x", false],
+])("%s is below a repository: %s", (url, expected) => {
+  expect(isRepositoryUrl(url)).toBe(expected);
 });
 
 const comment = { github: { pullRequestComment: {} } };

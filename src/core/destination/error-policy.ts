@@ -21,10 +21,18 @@ export function getErrorPolicy({
   return isWebhook(config) && writesToRepository(config) ? "allowlist" : "full";
 }
 
-/** The paths of GitHub, Gitea and GitLab for the statuses, comments, issues and deployments of a repository. */
-const repositoryPath =
-  /\/(?:repos\/[^/]+\/[^/]+|projects\/[^/]+)\/(?:statuses|check-runs|deployments|dispatches|issues|pulls|merge_requests|(?:repository\/)?commits)(?:$|[/?])/;
+/** The API paths below a repository: of GitHub, Gitea and Bitbucket Cloud, of GitLab, of Bitbucket Data Center, and of Azure DevOps. */
+const repositoryPaths = [
+  /\/(?:repos|repositories)\/[^/?]+\/[^/?]+\//i,
+  /\/api\/v4\/projects\/[^/?]+\//i,
+  /\/projects\/[^/?]+\/repos\/[^/?]+\/|\/rest\/build-status\//i,
+  /\/_apis\/git\/repositories\//i,
+];
+
+export function isRepositoryUrl(url: string): boolean {
+  return repositoryPaths.some((it) => it.test(url));
+}
 
 function writesToRepository({ perCommit, url }: WebhookConfig): boolean {
-  return perCommit === true || repositoryPath.test(url);
+  return perCommit === true || isRepositoryUrl(url);
 }

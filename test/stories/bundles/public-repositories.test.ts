@@ -230,10 +230,12 @@ test.each([
     "a status for each commit",
     { url: "https://git.example.com/{{commit}}", perCommit: true, format: "template", body: "{{json status}}" },
   ],
+  ["a repository's URL in a Secret", { urlSecretRef: { name: "hook", key: "url" } }],
   ["GitLab's endpoint for statuses", { url: "https://gitlab.example.com/api/v4/projects/42/statuses/{{commit}}" }],
 ])("%s gets the allowlist, unless it has errors: full", async (_, webhook) => {
   for (const fields of [{}, { errors: "full" }]) {
     await using it = await start({ visibility: "private", destinations: [] });
+    it.stage.readSecret = () => "https://api.github.com/repos/acme/house/releases";
     await it.stage.notify("team", { destinations: [{ name: "hook", ...fields, webhook }] });
     await it.change({ kind: "applyFails", message: `cannot connect to ${internal}` });
     expect(plain(it.stage.webhooks.join())).toContain(`cannot connect to ${"errors" in fields ? internal : "[withheld]"}`);

@@ -5,7 +5,9 @@ import { reasonCodes } from "../../verdict/reasons/reason-codes.ts";
 
 const { raw } = String;
 const name = raw`[a-z0-9][-a-z0-9.]{0,252}`;
-const names = raw`${name}(?:, ${name}){0,9}`;
+/** Where an error could have a server's name or address instead, a name may have no dot. */
+const label = raw`[a-z0-9][-a-z0-9]{0,252}`;
+const names = raw`${label}(?:, ${label}){0,9}`;
 const resource = raw`[A-Z]\w{1,62} (?:${name}/)?${name}`;
 const overdue = Object.values(reasonCodes)
   .map((it) => it.overdue.replaceAll(/[$()*+.?[\\\]^{|}]/g, raw`\$&`))
@@ -16,7 +18,7 @@ export const ownPrefix = new RegExp(
   raw`^(?:${[
     raw`(?:${overdue})(?: \((?:bundle ${name}|cluster [-\w.]{1,253}|, ){1,3}\))?(?:: |$)`,
     raw`Fleet uninstalled ${names}(?: and \d+ more)? before this error:\s`,
-    raw`on ${name}, `,
+    raw`on ${label}, `,
     raw`not ready(?: since \d\d:\d\d UTC)?: `,
     "last error, from before this commit: ",
   ].join("|")})*`,

@@ -4,6 +4,7 @@ import { jobErrors } from "../../../../test/support/samples/job-errors.ts";
 import { podWith, causeOfPods, waitingFor } from "../../../../test/support/workloads/pods.ts";
 import { newDeploymentErrorSource } from "../../fleet/errors/error-source.ts";
 import { readError, splitKubectlHint } from "../../fleet/errors/read-error.ts";
+import { parseCause, serializeCause } from "../../released/cause.ts";
 import { reasonCodes } from "../../verdict/reasons/reason-codes.ts";
 import { shortenError, summarizeError } from "../errors/error-text.ts";
 import { stalledText } from "../sentences/failure-sentence.ts";
@@ -54,6 +55,13 @@ test("the start of an error is not kept as a bundle or a deadline", () => {
   const cause = toPublicCause({ bundle: "db.corp.example", overdue: "ask Ada", text: "" });
   expect(cause).toMatchObject({ bundle: "[withheld]", overdue: "[withheld]" });
 });
+
+test.each(["shop-web: waiting for 10.20.3.4", "waiting for db.corp.example", "on db.corp.example, timed out"])(
+  "a server is not taken for a bundle or a cluster: %s",
+  (text) => {
+    expect(toPublicCauseLine(text) + serializeCause(toPublicCause(parseCause(text)))).not.toMatch(/corp|10\.20/);
+  },
+);
 
 test("a cause keeps the folder of a Job's error", () => {
   const text = "apps/web: invalid fleet.yaml: line 23: did not find expected key";

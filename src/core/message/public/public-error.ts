@@ -21,15 +21,17 @@ export function toPublicCauseLine(text: string): string {
 }
 
 export function toPublicCause(cause: Cause): Cause {
-  const { text, bundle, app, overdue, workload, seenOn } = cause;
+  const { text, bundle, app, cluster, awaited, overdue, workload, seenOn } = cause;
   const isFromPods = seenOn !== undefined || workload !== undefined;
   const redactText = (bundle ?? app) === undefined ? toPublicCauseLine : toPublicError;
   return {
     ...cause,
     text: isFromPods ? redactPodCause(text) : redactText(text),
-    // `parseCause` takes these three from the start of any error, where a server's name or a sentence may be.
+    // `parseCause` takes these from the start of any error, where a server's name or a sentence may be.
     bundle: bundle && redactLocation(bundle),
     app: app && redactLocation(app),
+    cluster: cluster && redactLocation(cluster),
+    awaited: awaited?.map(redactLocation),
     overdue: overdue && toPublicError(overdue),
   };
 }
