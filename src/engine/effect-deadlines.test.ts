@@ -24,6 +24,9 @@ function deafActor() {
   const writes: { readonly status: HostStatus; readonly end: () => void }[] = [];
   const statuses = {
     find: async () => writes.at(-1)?.status ?? null,
+    async *history() {
+      yield* writes.map(({ status }, index) => ({ id: index + 1, status })).toReversed();
+    },
     write: (_: string, status: HostStatus) => new Promise<void>((end) => writes.push({ status, end })),
   };
   const host: GitHost = {
