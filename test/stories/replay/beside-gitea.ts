@@ -2,7 +2,7 @@ import { tableRows } from "../../../simulator/world/comment-table.ts";
 import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { parse } from "yaml";
-import { readCommits, readRecording } from "../../../src/commands/replay/recording.ts";
+import { type Recording, readCommits, readRecording } from "../../../src/commands/replay/recording.ts";
 import { type ReplayedRequest, replayRecording, type ReplayOptions } from "../../../src/commands/replay/replay-recording.ts";
 import type { RolloutHistory } from "../../../src/core/history/rollout-history.ts";
 import { recordingsFolder, runOnMs } from "./replayed.ts";
@@ -28,7 +28,7 @@ const notificationFile = (name: string) => (name === "slack" ? slackRecipe : fil
 
 /** Replays a recording of test/recordings/beside-gitea with the Notification "deployments", and those in `also`. */
 export async function besideGitea(
-  played: string | ({ readonly name: string } & Pick<ReplayOptions, "workloads">),
+  played: string | ({ readonly name: string; readonly hasOrdinaryCharts?: true } & Pick<ReplayOptions, "workloads">),
   ...also: readonly (
     | "audit"
     | "history"
@@ -42,8 +42,9 @@ export async function besideGitea(
     | "brief"
   )[]
 ): Promise<BesideGitea> {
-  const { name, workloads } = typeof played === "string" ? { name: played } : played;
-  const recorded = await readRecording(fileOf(`${name}.jsonl.gz`));
+  const { name, workloads, hasOrdinaryCharts } = typeof played === "string" ? { name: played } : played;
+  const read = await readRecording(fileOf(`${name}.jsonl.gz`));
+  const recorded = hasOrdinaryCharts ? withoutSecretAccess(read) : read;
   const recording = name === "over" ? await withFiles(recorded, fileOf(`${name}.commits.jsonl`)) : recorded;
   const commits = await readCommits(fileOf(`${name}.commits.jsonl`));
   const texts = await Promise.all(["deployments", ...also].map((it) => readFile(notificationFile(it), "utf8")));
@@ -64,6 +65,17 @@ export async function besideGitea(
     heads: Object.fromEntries(heads),
     webhooks: requests.filter((it) => it.destination === "audit" && it.commit !== "").map(webhookLine),
   };
+}
+
+/** Adds what `record` writes for a chart without `lookup`. The commits file shows whether that is true of a recording. */
+function withoutSecretAccess(recording: Recording): Recording {
+  const changes = recording.changes.map((change) => {
+    const object = change.object as { kind: string; spec?: { resources?: object } };
+    if (object.kind !== "Bundle" || object.spec === undefined) return change;
+    const resources = { ...object.spec.resources, secretAccess: "none" };
+    return { ...change, object: { ...object, spec: { ...object.spec, resources } } };
+  });
+  return { ...recording, changes };
 }
 
 function commentVersions(requests: readonly ReplayedRequest[]): BesideGitea["versions"] {

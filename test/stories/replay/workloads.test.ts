@@ -20,7 +20,7 @@ test("tags: each stage has the tag that ran, and never the one whose key the cha
     ids.set(name, (ids.get(name) ?? new Set<string>()).add(deployment.deploymentId));
     return purpose === "cause" ? {} : images(ran[name]!.slice(0, ids.get(name)!.size).at(-1)!);
   });
-  const { historiesAt, requests } = await besideGitea({ name: "tags", workloads }, "divided");
+  const { historiesAt, requests } = await besideGitea({ name: "tags", workloads, hasOrdinaryCharts: true }, "divided");
   const status = askHistory("status", historiesAt());
   expect(columnsOf(status, "STAGE", "VERSION")).toEqual([
     "dev | chart shop 0.1.0, app:1.2.0",
