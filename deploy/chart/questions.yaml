@@ -40,7 +40,7 @@ questions:
   - variable: clusterNotification.unchanged
     group: Git host
     label: GitRepos that a commit does not change
-    description: With report, these GitRepos post a "No changes" status. With skip, they post no status.
+    description: With report, these GitRepos post a "No changes" status. With skip, the default, they post no status.
     type: enum
     options: [skip, report]
   - variable: repositoryPolicy

@@ -303,9 +303,9 @@ clusterNotification:
 #   enabled: true
   ## Name of the ClusterNotification.
   name: deployments
-  ## Default `unchanged` setting for each destination. With `skip`, a commit is not reported for GitRepos that it does
-  ## not change. With `report`, it is.
-  unchanged: skip
+#   ## Default `unchanged` setting for each destination. With `skip`, a commit is not reported for GitRepos that it does
+#   ## not change. With `report`, it is.
+#   unchanged: skip
   ## Adds a `history` destination, which records what is deployed where and the recent rollouts, unless `spec` already
   ## has one. Also selects all HelmOps, unless `spec` contains `gitRepos`, `helmOps` or a webhook.
   history: true

@@ -140,7 +140,7 @@ test("5: the pager and its Secret are copied to fleet-local, where `send` warns 
   const copy = (what: string) =>
     `kubectl get ${what} pagerduty ${inWorkspace} --output=yaml | sed '/^  \\(uid\\|resourceVersion\\):/d; s/${workspace}/fleet-local/'`;
   await shell(
-    `kubectl create namespace fleet-local; ${copy("secret")} | kubectl create --filename=-; ${copy("notification")} | kubectl create --filename=-`,
+    `kubectl get namespace fleet-local || kubectl create namespace fleet-local; ${copy("secret")} | kubectl create --filename=-; ${copy("notification")} | kubectl create --filename=-`,
   );
   await apply(gitRepo("fleet-local", "https://github.com/acme/shop.git"));
   const sent = await shell(

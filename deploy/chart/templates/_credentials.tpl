@@ -1,13 +1,10 @@
-{{/* "true" if `secret` has a cluster's credentials, or else "". No release has used such a Secret without the label. */}}
+{{/* "true" if `secret` has a reserved type or belongs to a Cluster, or else "". No release has used such a Secret without the label. */}}
 {{- define "signalman.isClusterCredential" -}}
 {{- $secret := .secret -}}
 {{- $reserved := `^(kubernetes\.io/service-account-token$|([^/]*\.)?(bootstrap\.kubernetes\.io|cattle\.io|cluster\.x-k8s\.io|helm\.sh)/)` -}}
 {{- $isCredential := regexMatch $reserved (toString $secret.type) -}}
 {{- range $secret.metadata.ownerReferences -}}
   {{- $isCredential = or $isCredential (and (eq .kind "Cluster") (regexMatch $reserved .apiVersion)) -}}
-{{- end -}}
-{{- range $secret.data -}}
-  {{- $isCredential = or $isCredential (include "signalman.isKubeconfig" (b64dec .)) (include "signalman.isKubeconfig" (b64dec . | nospace | b64dec)) -}}
 {{- end -}}
 {{- if .root.Capabilities.APIVersions.Has "fleet.cattle.io/v1alpha1/Cluster" -}}
   {{- if not (hasKey .cache "clusters") }}{{ $_ := set .cache "clusters" (lookup "fleet.cattle.io/v1alpha1" "Cluster" "" "").items }}{{ end -}}
@@ -31,6 +28,12 @@
 {{- $name := .secret.metadata.name -}}
 {{- $namespace := .secret.metadata.namespace -}}
 {{- $owner := "" -}}
+{{- /* The content only suggests this, so such a Secret may be in use. */ -}}
+{{- range .secret.data -}}
+  {{- if or (include "signalman.isKubeconfig" (b64dec .)) (include "signalman.isKubeconfig" (b64dec . | nospace | b64dec)) -}}
+    {{- $owner = "what may be a cluster" -}}
+  {{- end -}}
+{{- end -}}
 {{- /* Fleet uses these names if a GitRepo specifies none. */ -}}
 {{- if has $name (list "gitcredential" "ocistorage" "gitjob-webhook") }}{{ $owner = "GitRepos that do not specify a Secret" }}{{ end -}}
 {{- if regexMatch "^(cattle-)?fleet-([a-z]+-)?system$" $namespace }}{{ $owner = "Fleet" }}{{ end -}}

@@ -18,7 +18,8 @@
 {{- $values := .Values -}}
 {{- $spec := deepCopy ($values.clusterNotification.spec | default dict) }}
 {{- $hasHistory := eq (toString $values.clusterNotification.history) "true" }}
-{{- with $unchanged := $values.clusterNotification.unchanged }}
+{{- $chosen := $values.clusterNotification.unchanged }}
+{{- with $unchanged := ternary "skip" $chosen (kindIs "invalid" $chosen) }}
 {{- range $spec.destinations }}{{ if not (hasKey . "history") }}{{ $_ := merge . (dict "unchanged" $unchanged) }}{{ end }}{{ end }}
 {{- end }}
 {{- $lacksHistory := $hasHistory }}

@@ -1,10 +1,15 @@
 {{/* Rejects `auto` and the values that files/other-values.yaml lists, all in one error. */}}
 {{- define "signalman.checkUnsupported" -}}
 {{- $prefix := include "signalman.valuePrefix" . -}}
+{{- if not .Values.clusterNotification -}}
+  {{- fail (printf "%sclusterNotification is null. Remove this value. To do without the ClusterNotification, set %sclusterNotification.enabled=false." $prefix $prefix) -}}
+{{- else if not (kindIs "map" .Values.secrets) -}}
+  {{- fail (printf "%ssecrets is null. Remove this value. To allow no Secrets, set %ssecrets.namespaces to an empty list." $prefix $prefix) -}}
+{{- end -}}
 {{- $lines := list -}}
 {{- $flags := list (list "--reset-then-reuse-values") -}}
 {{- /* Null would not restore a default: for a value that the release does not have, it removes the default. */ -}}
-{{- $defaults := dict "secrets.namespaces" `["fleet-default"]` "leaseReaderGroups" "[]" "clusterNotification.enabled" `""` "clusterNotification.unchanged" `"skip"` "clusterNotification.history" "true" -}}
+{{- $defaults := dict "secrets.namespaces" `["fleet-default"]` "leaseReaderGroups" "[]" "clusterNotification.enabled" `""` "clusterNotification.unchanged" "null" "clusterNotification.history" "true" -}}
 {{- $automatic := list -}}
 {{- range $path, $default := $defaults -}}
   {{- if eq (include "signalman.valueAt" (list $ $path)) `"auto"` -}}

@@ -36,6 +36,15 @@ The live objects decide, and not the chart's version or .Release.IsUpgrade, beca
         {{- $flags = append $flags (list "--set" (print $prefix "clusterNotification.enabled=false")) -}}
       {{- end -}}
     {{- end -}}
+    {{- with include "signalman.lostLeftover" $context }}{{ $steps = append $steps . }}{{ end -}}
+    {{- with include "signalman.newlySkipping" $context | fromJsonArray -}}
+      {{- $steps = append $steps (printf "The destinations %s would no longer report a commit for GitRepos that it does not change, so a required check could hang. Set %sclusterNotification.unchanged to report, or to skip to accept that." (include "signalman.words" .) $prefix) -}}
+      {{- $flags = append $flags (list "--set" (print $prefix "clusterNotification.unchanged=report")) -}}
+    {{- end -}}
+    {{- with include "signalman.unencryptedHosts" $context | fromJsonArray -}}
+      {{- $steps = append $steps (printf "Credentials are sent over http:// to %s. Signalman no longer does that for a public address. Use https://, or add the hosts to %segress.allow, which also lets tenants use them." (include "signalman.words" .) $prefix) -}}
+      {{- $flags = append $flags (list "--set-json" (print $prefix "egress.allow=" (concat ($.Values.egress.allow | default list) . | toJson))) -}}
+    {{- end -}}
   {{- end -}}
 
   {{- $namespaces := concat ($.Values.secrets.namespaces | default list) $lostNamespaces | uniq -}}
@@ -85,6 +94,43 @@ The chart would replace your {{ $name }}.
 The chart would remove the destinations {{ include "signalman.words" $dropped }} from the {{ $name }}. To keep them, add them to clusterNotification.spec.destinations.
   {{- end -}}
 {{- end -}}
+{{- end }}
+
+{{/* A step if `enabled: false` would delete destinations that the values do not describe, or else "". Earlier charts kept them running. */}}
+{{- define "signalman.lostLeftover" -}}
+{{- $live := include "signalman.liveDefault" . | fromJson -}}
+{{- if and $live (include "signalman.isRemoved" (dict "root" .root "live" $live "wanted" .wanted)) -}}
+  {{- $dropped := list -}}
+  {{- range prepend ($live.spec.targets | default list) $live.spec -}}
+    {{- range .destinations }}{{ $dropped = append $dropped .name | uniq }}{{ end -}}
+  {{- end -}}
+  {{- $described := include "signalman.installSpec" .root | fromJson -}}
+  {{- range prepend ($described.targets | default list) $described -}}
+    {{- range .destinations }}{{ $dropped = without $dropped .name }}{{ end -}}
+  {{- end -}}
+  {{- /* Helm itself deletes an entry that was removed from `notifications`. */ -}}
+  {{- if and $dropped (eq (include "signalman.resourcePolicy" $live) "keep") -}}
+    {{- $name := $live.metadata.name -}}
+clusterNotification.enabled=false would delete the ClusterNotification {{ $name }}, whose destinations {{ include "signalman.words" $dropped }} are not in your values. If you no longer need it, run `{{ include "signalman.command" (list "kubectl" "delete" "clusternotification" $name) }}`. To keep it as your own object, run:
+    {{ include "signalman.command" (list "kubectl" "annotate" "clusternotification" $name "meta.helm.sh/release-name-") }}
+  {{- end -}}
+{{- end -}}
+{{- end }}
+
+{{/* The destinations of the chart's ClusterNotification that would begin to skip commits only because of a default, as a JSON list. */}}
+{{- define "signalman.newlySkipping" -}}
+{{- $values := .root.Values.clusterNotification -}}
+{{- $live := include "signalman.liveDefault" . | fromJson -}}
+{{- $names := list -}}
+{{- if and $live.isOwn (kindIs "invalid" $values.unchanged) (include "signalman.hasClusterNotification" .root) -}}
+  {{- range $next := ($values.spec).destinations -}}
+    {{- range $live.spec.destinations -}}
+      {{- $skips := or $next.unchanged (hasKey . "history") (eq (toString .unchanged) "skip") -}}
+      {{- if and (eq (toString .name) (toString $next.name)) (not $skips) }}{{ $names = append $names .name }}{{ end -}}
+    {{- end -}}
+  {{- end -}}
+{{- end -}}
+{{- toJson $names -}}
 {{- end }}
 
 {{/* "true" if a live object is from deploy/ and Helm now takes that install over, or else "". The argument is a list: the root, and the object. */}}

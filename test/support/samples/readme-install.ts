@@ -14,7 +14,6 @@ export interface InstalledDestination {
 interface DefaultValues {
   readonly clusterNotification: {
     readonly name: string;
-    readonly unchanged: string;
     readonly spec: { readonly destinations: readonly InstalledDestination[] };
   };
 }
@@ -25,8 +24,8 @@ interface DefaultValues {
  */
 export function readmeInstall() {
   const values = parse(readFileSync(join(import.meta.dirname, "../../../deploy/chart/values.yaml"), "utf8")) as DefaultValues;
-  const { name, unchanged, spec } = values.clusterNotification;
-  const destinations: InstalledDestination[] = spec.destinations.map((it) => ({ ...it, unchanged }));
+  const { name, spec } = values.clusterNotification;
+  const destinations: InstalledDestination[] = spec.destinations.map((it) => ({ ...it, unchanged: "skip" }));
   destinations.push({ name: "history", history: {} });
   return { name, spec: { helmOps: {}, destinations } };
 }

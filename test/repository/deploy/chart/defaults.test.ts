@@ -51,6 +51,8 @@ test.each([
   ["--set=clusterNotification.scope=gitRepo", "set `scope: gitRepo` on the commitStatus"],
   ["--set=clusterNotification.scope=", "set `scope: gitRepo` on the commitStatus"],
   ["--set=clusterNotification.announceFailures=false", "set `announceFailures: false` on the pullRequestComment"],
+  ["--set=clusterNotification=null", "set clusterNotification.enabled=false"],
+  ["--set=secrets=null", "secrets.namespaces to an empty list"],
   ["--set=replicas=0", "Set replicaCount instead."],
   ["--set=image.pullSecrets={a}", "Set imagePullSecrets instead."],
   ["--set=disruptionBudget.enabled=false", "Set podDisruptionBudget instead."],

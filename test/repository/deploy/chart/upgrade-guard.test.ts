@@ -143,15 +143,18 @@ describe("Fleet's credentials", () => {
   });
 
   const kubeconfig = "clusters:\n- cluster:\n    server: https://a.example.com\n";
+  test.each([kubeconfig, btoa(kubeconfig), gzipSync("key").toString("latin1")])("may be in content %#", async (value) => {
+    const error = await upgrade([...oldInstall, secret(undefined, { value }), notification()]);
+    expect(error).toContain("Create a separate Secret");
+    expect(error).not.toContain("kubectl label");
+  });
+
   const cluster = { kind: "Cluster", apiVersion: "provisioning.cattle.io/v1" };
 
   test.each<[string, StoredObject[]]>([
     ["a reserved type", [secret(undefined, { type: "kubernetes.io/service-account-token" })]],
     ["a Cluster's Secret", [secret(), { kind: "Cluster", metadata, spec: { kubeConfigSecret: "pager" } }]],
     ["a Secret that a Cluster owns", [secret(undefined, { metadata: { ownerReferences: [cluster] } })]],
-    ["a kubeconfig", [secret(undefined, { value: kubeconfig })]],
-    ["an encoded kubeconfig", [secret(undefined, { value: btoa(kubeconfig) })]],
-    ["a compressed kubeconfig", [secret(undefined, { value: gzipSync(kubeconfig).toString("latin1") })]],
   ])("that never worked without the label do not stop the upgrade: %s", async (_, objects) => {
     expect(await upgrade([...oldInstall, notification(), ...objects])).toContain(passed);
   });
@@ -183,7 +186,7 @@ describe("without clusterNotification.enabled", () => {
   const live = (annotations: object, name = "status") => ({
     kind: "ClusterNotification",
     metadata: { name: "deployments", annotations },
-    spec: { destinations: [{ name }] },
+    spec: { destinations: [{ name, unchanged: "skip" }] },
   });
 
   test.each<[string, StoredObject[], object]>([
@@ -198,6 +201,42 @@ describe("without clusterNotification.enabled", () => {
     // The first attempt of an install has failed, or the user has deleted the object to change its git host.
     [passed, newInstall, {}],
   ])("case %#: %s", async (text, objects, values) => expect(await renderInCluster(values, objects)).toContain(text));
+});
+
+describe("the chart's ClusterNotification of an installation with the old defaults", () => {
+  const live = (name: string) => ({
+    kind: "ClusterNotification",
+    metadata: { name: "deployments", annotations: { ...own, "helm.sh/resource-policy": "keep" } },
+    spec: { destinations: [{ name }] },
+  });
+
+  test("is not deleted if it has a destination that the values do not describe", async () => {
+    expect(await upgrade([...oldInstall, live("pager")])).toContain(
+      "annotate clusternotification deployments meta.helm.sh/release-name-",
+    );
+    expect(await upgrade([...oldInstall, live("status")])).toContain(passed);
+  });
+
+  test("begins to skip commits only if that is chosen", async () => {
+    const upgradeWith = (values: object) =>
+      upgrade([...oldInstall, live("status")], { clusterNotification: { enabled: true, ...values } });
+    expect(await upgradeWith({})).toContain("--set clusterNotification.unchanged=report");
+    for (const unchanged of ["skip", "report"]) expect(await upgradeWith({ unchanged })).toContain(passed);
+  });
+});
+
+test.each<[string, string[], string]>([
+  ["http://Hooks.example.com:8080/a", ["b"], 'egress.allow=["b","hooks.example.com"]'],
+  ["http://203.0.113.9", ["203.0.112.0/24"], "over http:// to 203.0.113.9."],
+  ["http://203.0.113.9", ["203.0.112.0/23"], passed],
+  ["http://hooks.example.com", ["example.com"], passed],
+  ["https://hooks.example.com", [], passed],
+  ["http://10.1.2.3", [], passed],
+  ["http://relay.tools.svc", [], passed],
+  ["http://relay.fleet-default", [], passed],
+])("credentials for %s, with egress.allow %j: %s", async (url, allow, text) => {
+  const spec = { destinations: [{ name: "hook", webhook: { url, auth: { bearer: {} } } }] };
+  expect(await upgrade([...oldInstall, notification(undefined, { spec })], { egress: { allow } })).toContain(text);
 });
 
 test("one error has every step, and its commands survive a shell", async () => {
