@@ -299,7 +299,7 @@ rancherBackup:
 clusterNotification:
 #   ## Creates a ClusterNotification that posts commit statuses and pull request comments for every namespace that
 #   ## repositoryPolicy allows. If unset, it is created unless it has no Git host to report to. `false` deletes it, but
-#   ## an uninstall keeps it. The first install requires `--wait`.
+#   ## an uninstall keeps it.
 #   enabled: true
   ## Name of the ClusterNotification.
   name: deployments
@@ -324,7 +324,7 @@ clusterNotification:
 
 ## Additional Notifications and ClusterNotifications, as manifests:
 ## `{ metadata: { name: NAME, namespace: NAMESPACE }, spec: SPEC }`. You can omit `apiVersion` and `kind: Notification`.
-## The first install requires `--wait`. An object is deleted when you remove its entry or uninstall the chart.
+## An object is deleted when you remove its entry or uninstall the chart.
 notifications: []
 
 ## Values shared with a parent chart, Fleet and Rancher. Any other global values are ignored.

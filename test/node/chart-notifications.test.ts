@@ -63,6 +63,11 @@ describe.each(["--server-side=true", "--server-side=false"])("with %s", (flag) =
   });
 });
 
+test("`helm install` without values and without `--wait` creates the ClusterNotification", async () => {
+  await shell(`helm install ${release} deploy/chart --create-namespace`);
+  expect(await added()).toEqual({});
+});
+
 test("an uninstall right after the first install deletes the entries, except one that is to be kept", async () => {
   const metadata = { name: "kept", namespace: workspace, annotations: { "helm.sh/resource-policy": "keep" } };
   await deploy([entry("hook"), everywhere(), { metadata, spec: plain }]);

@@ -93,13 +93,13 @@ test("a first install and its hooks pass a policy that requires a label on every
     extraEnv: [{ name: "LOG_LEVEL", value: "debug" }],
     notifications: [{ metadata: { name: "own", namespace: "fleet-default" }, spec }],
   };
-  // The hooks need `--wait`, which never ends without Pods. So they are sent separately.
+  // Only `--wait` is sure to wait for the CRDs, and it never ends without Pods. So the hooks are sent separately.
   await deploy(chartFolder, values, "--no-hooks");
   await kubectl("wait crd --all --for=condition=Established");
   const hooks = await run(helm, ["get", "hooks", "signalman"]);
   const created = await kubectl("create --namespace=fleet-default --dry-run=server --output=name --filename=-", hooks);
   // The ClusterNotification, the Notification, and the hook that deletes the Notification.
-  expect(created.split("\n")).toHaveLength(3);
+  expect(created.split("\n").filter((it) => !it.startsWith("configmap/"))).toHaveLength(3);
 });
 
 /** Attempts an upgrade that must be stopped, and runs the steps in its error as a shell would. Returns the error. */
