@@ -43,8 +43,8 @@ test("worse: the edit does not page, but the deleted Deployment does", async () 
     [
       "2046 slack ✅ pay 1.0.0 and wiki 1.0.0 are deployed to prod",
       "2234 slack ⚠️ pay 1.0.0 was changed outside git in prod",
-      "2251 slack ❌ pay 1.0.0 is degraded in prod",
       "2251 pagerduty trigger",
+      "2251 slack ❌ pay 1.0.0 is degraded in prod",
     ]
   `);
 });
@@ -67,13 +67,13 @@ test("flap: the crash loop is reported at the second crash, at second 172, and p
       "206 comment ⚠️ cart 1.1.0 is crashing in prod",
       "515 comment ✅ wiki 1.1.0 is deployed to prod",
       "515 slack ✅ wiki 1.0.0 → 1.1.0 is deployed to prod",
-      "1017 slack ❌ cart 1.1.0 is degraded in prod",
       "1017 pagerduty trigger",
+      "1017 slack ❌ cart 1.1.0 is degraded in prod",
       "1017 comment ❌ cart 1.1.0 failed in prod",
       "1348 comment ✅ cart 1.0.0 is deployed to prod",
       "1348 comment ↩️ This change to cart was reverted in prod by #3",
-      "1348 slack ✅ cart 1.1.0 → 1.0.0 is deployed to prod; the failure is resolved: #​1 was reverted",
       "1348 pagerduty resolve",
+      "1348 slack ✅ cart 1.1.0 → 1.0.0 is deployed to prod; the failure is resolved: #​1 was reverted",
     ]
   `);
 });

@@ -6,14 +6,14 @@ test("edge: a dead cluster is reported five minutes after its last check-in, and
   const ofClusters = all.filter((it) => it.where === "pagerduty" || /^\S+ Cluster /.test(it.text));
   expect(ofClusters.map((it) => `${Math.round(it.second / 60)} ${it.where}: ${it.text.split(" · ")[0]}`)).toMatchInlineSnapshot(`
     [
-      "7 slack: ❌ Cluster south (production) is offline",
       "7 pagerduty: trigger fleet/fleet-default///cluster/south+1798879341",
-      "54 slack: ▶️ Cluster south (production) is back online",
+      "7 slack: ❌ Cluster south (production) is offline",
       "54 pagerduty: resolve fleet/fleet-default///cluster/south+1798879341",
-      "79 slack: ❌ Cluster west (production) is offline",
+      "54 slack: ▶️ Cluster south (production) is back online",
       "79 pagerduty: trigger fleet/fleet-default///cluster/west+1798883672",
-      "86 slack: 🗑️ Cluster west (production) was removed from fleet-default",
+      "79 slack: ❌ Cluster west (production) is offline",
       "86 pagerduty: resolve fleet/fleet-default///cluster/west+1798883672",
+      "86 slack: 🗑️ Cluster west (production) was removed from fleet-default",
     ]
   `);
   const beforeReturn = all.filter((it) => it.second < 3_000).map((it) => it.text);
