@@ -14,7 +14,7 @@ const replaced = /^(Deployed with|.* contains this)/;
 /** Sabotages between a destination and GitHub. */
 export const gitHubSabotages: Readonly<Record<string, Sabotage>> = {
   "status-not-asked": sabotage("GitHub is not asked which status it shows before one is written again", {
-    io: (io) => ({ ...io, host: listing(io.host, /\/status$/, () => []) }),
+    io: (io) => ({ ...io, host: listing(io.host, /\/status(?:es)?$/, () => []) }),
   }),
   "rate-limits-forgotten": sabotage("GitHub's rate limits are not remembered for other requests", {
     rates: () => ({ update: () => {}, check: () => null }),
@@ -36,7 +36,7 @@ export const gitHubSabotages: Readonly<Record<string, Sabotage>> = {
       ...io,
       withSlot: async (slot, work) =>
         await io.withSlot(slot, async (memory) => await work({ ...memory, get: () => null, set: () => {} })),
-      host: listing(io.host, /\/status$/, () => []),
+      host: listing(io.host, /\/status(?:es)?$/, () => []),
     }),
   }),
   "marker-only": sabotage("a comment is found by its marker, whoever wrote it", {
