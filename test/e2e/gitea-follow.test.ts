@@ -22,7 +22,8 @@ beforeAll(async () => {
   await shop.git.createBranch("production", first);
   await shop.push();
   await product.ready();
-  const pullRequestComment = { cherryPicks: true, previews: true, sources: { cart: "acme/cart", vault: "acme/vault" } };
+  const sources = { cart: "acme/cart", vault: "acme/vault" };
+  const pullRequestComment = { cherryPicks: true, previews: true, announceFailures: false, sources };
   const destinations = [
     { name: "status", gitea: { ...world.account(), commitStatus: { scope: "gitRepo" } } },
     { name: "comment", gitea: { ...world.account(), pullRequestComment } },

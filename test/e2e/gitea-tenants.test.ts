@@ -28,7 +28,8 @@ test("a tenant that uses the context of the platform's gate is rejected, and so 
   const auth = { tokenSecretRef: { namespace: "fleet-default", name: "gitea", key: "signalman" } };
   const status = (name: string) => ({ name, gitea: { ...world.account(), auth, commitStatus: { context: name } } });
   const gitRepos = { namespaces: ["team-a"] };
-  await create("ClusterNotification", {}, { gitRepos, timing, destinations: [status("status"), status("witness")] });
+  const overridable = { ...status("status"), overridable: ["gitea.commitStatus.context"] };
+  await create("ClusterNotification", {}, { gitRepos, timing, destinations: [overridable, status("witness")] });
   await create(
     "Notification",
     { namespace: "team-a" },

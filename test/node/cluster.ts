@@ -26,7 +26,8 @@ export async function shell(
   { input = "", folder = root }: { input?: string; folder?: string } = {},
 ): Promise<string> {
   const running = execute("bash", ["-euo", "pipefail", "-c", line], { cwd: folder, timeout: commandMs, maxBuffer: 50_000_000 });
-  running.child.stdin?.end(input);
+  // A command may exit before it reads its input. Its exit code decides, not the closed pipe.
+  running.child.stdin?.on("error", () => {}).end(input);
   try {
     const { stdout } = await running;
     return stdout;
