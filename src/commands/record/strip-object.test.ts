@@ -64,3 +64,17 @@ test("a drifted Secret keeps its fields, and loses its values", () => {
     display: { state: "Modified" },
   });
 });
+
+test("beside a Cluster with templateValues, a Bundle's conditions other than Ready are also redacted", () => {
+  const stripper = new ObjectStripper();
+  stripper.strip({
+    kind: "Cluster",
+    metadata: { uid: "c", namespace: "team-a", name: "oslo" },
+    spec: { templateValues: values },
+  });
+  const metadata = { uid: "b", namespace: "team-a", name: "pay", labels: { "fleet.cattle.io/repo-name": "shop" } };
+  const status = { conditions: [{ type: "Processed", status: "False", message: 'cannot parse "tulip7Orbit"' }] };
+  const text = JSON.stringify(stripper.strip({ kind: "Bundle", metadata, status }));
+  expect(text).toContain("[withheld]");
+  expect(text).not.toContain("tulip7Orbit");
+});

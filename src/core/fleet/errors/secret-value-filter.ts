@@ -83,7 +83,6 @@ export class SecretValueFilter {
 
   /** Fleet renders a Bundle's values for each cluster, and puts the error on the Bundle. It renders no chart at that point. */
   #filterBundle(record: BundleRecord): BundleRecord {
-    if (record.unredacted === undefined) return record;
     const { unredacted, ...redacted } = record;
     const canTargetTemplated = [...this.#templatedClusters.keys()].some(
       (it) => it === record.namespace || isPlatformNamespace(it),
