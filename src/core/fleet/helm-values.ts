@@ -20,6 +20,7 @@ function hasValuesFromCluster(spec: RawObject): boolean {
   return listHelmOptions(spec).some((it) => toArray(it["valuesFrom"]).length > 0 || Boolean(it["templateValues"]));
 }
 
-function listHelmOptions(spec: RawObject): readonly RawObject[] {
+/** The `helm` options of a Bundle's spec and of each of its targets. */
+export function listHelmOptions(spec: RawObject): readonly RawObject[] {
   return [spec, ...toArray(spec["targets"])].map((it) => toObject(toObject(it)["helm"]));
 }

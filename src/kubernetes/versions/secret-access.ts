@@ -1,5 +1,6 @@
 import { entriesSync } from "tar";
 import { type SecretAccess, secretAccesses } from "../../core/fleet/bundle-record.ts";
+import { listHelmOptions } from "../../core/fleet/helm-values.ts";
 import type { BundleContent } from "../../core/fleet/project-bundle.ts";
 import { type RawObject, toArray, toObject } from "../../core/fleet/raw-value.ts";
 import { decodeResource } from "./bundle-files.ts";
@@ -55,8 +56,7 @@ function inspectFiles(spec: RawObject): SecretAccess {
 }
 
 function namesChart(spec: RawObject): boolean {
-  const helmOptions = [spec, ...toArray(spec["targets"])].map((it) => toObject(toObject(it)["helm"]));
-  return helmOptions.some(({ chart, repo }) => Boolean(chart || repo));
+  return listHelmOptions(spec).some(({ chart, repo }) => Boolean(chart || repo));
 }
 
 function readText(file: ChartFile): string {

@@ -1,5 +1,6 @@
 import type { BundleDeploymentRecord, BundleRecord, DeploymentErrors, SecretAccess } from "../bundle-record.ts";
 import type { ConditionRecord } from "../condition.ts";
+import { getContentId } from "../deployment-id.ts";
 import { isPlatformNamespace } from "../platform-namespace.ts";
 import { toObjectKey } from "../record-key.ts";
 import type { ClusterRecord, FleetRecord, RecordChange } from "../record.ts";
@@ -187,11 +188,6 @@ function selectSameErrors(
 
 function getBundleKey({ bundleNamespace, bundleName }: BundleDeploymentRecord): string {
   return toObjectKey(bundleNamespace, bundleName);
-}
-
-/** A deployment id is `CONTENT:OPTIONS`. */
-function getContentId({ deploymentId }: BundleDeploymentRecord): string {
-  return deploymentId.split(":", 1)[0] ?? "";
 }
 
 function isAppliedAndHealthy(record: BundleDeploymentRecord): boolean {

@@ -1,4 +1,5 @@
 import type { BundleDeploymentRecord } from "../../fleet/bundle-record.ts";
+import { getContentId } from "../../fleet/deployment-id.ts";
 import type { RolloutReach } from "../tracking/assignment.ts";
 import { type Violation, type Clauses, newViolation, findViolation } from "./clause.ts";
 
@@ -22,7 +23,7 @@ export const clusterClauses: Clauses<ClusterSubject> = {
   staged: ({ deployment }) => (deployment.deploymentId === deployment.stagedDeploymentId ? null : newViolation("OutOfSync")),
   // W4: later partitions get the labels at once and keep all three ids.
   content: ({ deployment }) =>
-    !hasContentLabel(deployment) || deployment.deploymentId.split(":", 1)[0] === deployment.contentName
+    !hasContentLabel(deployment) || getContentId(deployment) === deployment.contentName
       ? null
       : newViolation("ContentNotCurrent"),
   // W4 again, for a change of options, which no label names. If the agent still has other work, that work is reported first.
