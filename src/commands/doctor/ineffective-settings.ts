@@ -1,6 +1,7 @@
 import { findConfiguredHost } from "../../core/destination/host-spec.ts";
 import { type RawObject, toArray, toName, toObject } from "../../core/fleet/raw-value.ts";
 import { listSpecDestinations } from "../../core/notification/schema/list-destinations.ts";
+import { listUnknownMetadataFields } from "../../core/notification/schema/metadata-problems.ts";
 import type { Notification } from "../../core/notification/schema/notification.ts";
 import type { Install } from "../../kubernetes/install/read-install.ts";
 import { forbidden } from "../../kubernetes/install/user-reader.ts";
@@ -35,29 +36,9 @@ function findMissingWebhookSecret({ gitHub }: Install): readonly string[] {
   ];
 }
 
-/** The chart keeps the first four. The others are in every manifest from `kubectl get`. */
-const metadataFields: ReadonlySet<string> = new Set([
-  "name",
-  "namespace",
-  "labels",
-  "annotations",
-  "uid",
-  "resourceVersion",
-  "generation",
-  "creationTimestamp",
-  "deletionTimestamp",
-  "deletionGracePeriodSeconds",
-  "managedFields",
-  "selfLink",
-  "finalizers",
-  "ownerReferences",
-  "generateName",
-]);
-
 /** The chart drops such a field, so only the release's values show it. */
 function findIgnoredMetadata(entry: unknown, index: number): readonly string[] {
-  const fields = Object.keys(toObject(toObject(entry)["metadata"])).filter((it) => !metadataFields.has(it));
-  return fields.map(
+  return listUnknownMetadataFields(entry).map(
     (it) =>
       `The Helm value notifications[${index}].metadata has the field "${toName(it)}", which is ignored. Only name, namespace, labels and annotations are used there. Move it to spec, or remove it.`,
   );

@@ -13,11 +13,15 @@ const knownFields = new Set([...userFields, ...identityFields, ...lifecycleField
 
 /** Finds the fields that no object's metadata has. Use it only for files, because a newer API server may add fields. */
 export function findMetadataProblems(raw: unknown): readonly Problem[] {
-  const unknown = Object.keys(toObject(toObject(raw)["metadata"])).filter((it) => !knownFields.has(it));
+  const unknown = listUnknownMetadataFields(raw);
   return unknown.slice(0, limits.problemsMax).map((field) => {
     const message = `Unknown field ${quotePrintable(field)}. ${suggestRemedy(field)}`;
     return { code: "UnknownField", path: ["metadata", field], message };
   });
+}
+
+export function listUnknownMetadataFields(raw: unknown): readonly string[] {
+  return Object.keys(toObject(toObject(raw)["metadata"])).filter((it) => !knownFields.has(it));
 }
 
 function suggestRemedy(field: string): string {
