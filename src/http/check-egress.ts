@@ -3,6 +3,7 @@ import type { EgressUse } from "../core/destination/egress-use.ts";
 import { createCheckedLookup } from "./checked-lookup.ts";
 import { type EgressGuard, EgressRefusedError, type EgressSettings, createEgressGuard, toConnectionUse } from "./egress.ts";
 import type { DnsResolver } from "./resolve.ts";
+import { stripBrackets } from "./strip-brackets.ts";
 
 // The verdict of the guard on a URL, for commands that do not connect to it.
 
@@ -12,11 +13,11 @@ export interface EgressTarget {
   readonly use: EgressUse;
 }
 
-/** Why a request would be blocked; null if it would not be, or if the host does not resolve on this machine. Never rejects. */
+/** Why a request would be blocked; null if it would not be, or if the host does not resolve. Never rejects. */
 export async function findEgressBlock(
   target: EgressTarget,
   settings: EgressSettings,
-  resolve?: DnsResolver,
+  resolve: DnsResolver,
 ): Promise<string | null> {
   const { host, guard } = prepareGuard(target, settings);
   if (host === "") return null;
@@ -53,5 +54,5 @@ function assumeAddress(name: string): string {
 /** `host` is "" if the URL has none. */
 function prepareGuard({ url, use }: EgressTarget, settings: EgressSettings): { host: string; guard: EgressGuard } {
   const { hostname = "", protocol = "" } = URL.parse(url.trim()) ?? {};
-  return { host: hostname.replace(/^\[(.*)\]$/, "$1"), guard: createEgressGuard(settings, toConnectionUse(use, protocol)) };
+  return { host: stripBrackets(hostname), guard: createEgressGuard(settings, toConnectionUse(use, protocol)) };
 }

@@ -23,4 +23,4 @@ export function createCheckedLookup(guard: EgressGuard, resolve: DnsResolver = s
 }
 
 /** Shared by the whole process, like the threads that run the lookups. */
-const systemLookups = shareLookups((hostname, callback) => systemLookup(hostname, { all: true }, callback));
+export const systemLookups = shareLookups((hostname, callback) => systemLookup(hostname, { all: true }, callback));

@@ -5,6 +5,7 @@ import { type EgressGuard, EgressRefusedError } from "./egress.ts";
 import { selectProxy, type ProxySettings } from "./proxy-choice.ts";
 import { openTunnel, allowHostAdvice, ProxyError } from "./proxy-tunnel.ts";
 import type { DnsResolver } from "./resolve.ts";
+import { stripBrackets } from "./strip-brackets.ts";
 
 export interface ConnectorOptions {
   /** Options of Node's `tls.connect`; {} for the system's. */
@@ -37,7 +38,7 @@ function createProtocolConnector(guard: EgressGuard, options: ConnectorOptions):
   const lookup = createCheckedLookup(guard, options.resolve);
   const connect = buildConnector({ ...tls, allowH2: false, lookup: toNodeLookup(lookup), timeout: timeoutMs });
   return (target, callback) => {
-    const hostname = target.hostname.replace(/^\[(.*)\]$/, "$1");
+    const hostname = stripBrackets(target.hostname);
     const reason = isIP(hostname) === 0 ? null : guard.getBlockReason(hostname, hostname);
     if (reason !== null) return callback(new EgressRefusedError(hostname, reason), null);
     const port = target.port || (target.protocol === "https:" ? "443" : "80");

@@ -1,5 +1,6 @@
 import { isIP } from "node:net";
 import ipaddr from "ipaddr.js";
+import { stripBrackets } from "./strip-brackets.ts";
 
 /** HTTPS_PROXY, HTTP_PROXY and NO_PROXY; "" and [] if unset. */
 export interface ProxySettings {
@@ -49,7 +50,7 @@ export function parseNoProxy(text: string): readonly ProxyException[] {
 function parseProxyException(entry: string): ProxyException {
   if (entry === "*") return { kind: "all" };
   if (ipaddr.isValidCIDR(entry)) return { kind: "cidr", cidr: ipaddr.parseCIDR(entry) };
-  const bare = entry.replace(/^\[(.*)\]$/, "$1");
+  const bare = stripBrackets(entry);
   if (isIP(bare) !== 0) return { kind: "cidr", cidr: [ipaddr.parse(bare), isIP(bare) === 4 ? 32 : 128] };
   const [, dot, name, port = ""] = /^(\*?\.)?([a-z0-9_][-a-z0-9_.]*?)\.?(?::(\d{1,5}))?$/.exec(entry) ?? [];
   if (name !== undefined) return { kind: "host", name, isSubdomainsOnly: dot !== undefined, port };

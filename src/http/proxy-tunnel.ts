@@ -1,6 +1,7 @@
 import { type ClientRequestArgs, request as requestPlain } from "node:http";
 import { request as requestTls } from "node:https";
 import type { Socket } from "node:net";
+import { stripBrackets } from "./strip-brackets.ts";
 
 /** Why a tunnel failed, with the remedy. It names neither the proxy nor the target, because both URLs may come from a Secret. */
 export class ProxyError extends Error {
@@ -39,7 +40,7 @@ export function openTunnel(tunnel: TunnelOptions, callback: (error: Error | null
   const isTls = proxy.protocol === "https:";
   const authority = `${host.includes(":") ? `[${host}]` : host}:${port}`;
   const options: ClientRequestArgs = {
-    host: proxy.hostname.replace(/^\[(.*)\]$/, "$1"),
+    host: stripBrackets(proxy.hostname),
     port: proxy.port || (isTls ? 443 : 80),
     method: "CONNECT",
     path: authority,

@@ -8,6 +8,7 @@ import type { Rule, SecretReference } from "../../core/notification/rule.ts";
 import { type EgressTarget, findEgressBlock, guessEgressBlock } from "../../http/check-egress.ts";
 import { type EgressSettings, exposedCredentialsReason, tenantUrlReason, toConnectionUse } from "../../http/egress.ts";
 import type { DnsResolver } from "../../http/resolve.ts";
+import { stripBrackets } from "../../http/strip-brackets.ts";
 import type { Install } from "../../kubernetes/install/read-install.ts";
 import { type UserReader, forbidden } from "../../kubernetes/install/user-reader.ts";
 import { resources } from "../../kubernetes/resources.ts";
@@ -76,7 +77,7 @@ async function readUrlSecret(reader: UserReader, reference: SecretReference): Pr
 
 async function judgeTarget(target: RuleTarget, context: EgressContext): Promise<Omit<EgressBlock, "uses"> | null> {
   const { hostname = "", protocol = "" } = URL.parse(target.url) ?? {};
-  const host = hostname.replace(/^\[(.*)\]$/, "$1").replace(/\.$/, "");
+  const host = stripBrackets(hostname).replace(/\.$/, "");
   const { isTenantUrl, exposesCredentials } = toConnectionUse(target.use, protocol);
   // Any other name may have a public or a private address, so it needs no lookup.
   if (!isTenantUrl && !exposesCredentials && isIP(host) === 0) return null;

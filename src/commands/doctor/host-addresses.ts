@@ -1,11 +1,10 @@
-import { type LookupAddress, lookup } from "node:dns";
+import type { LookupAddress } from "node:dns";
 import { isIP } from "node:net";
 import { toName, toObject } from "../../core/fleet/raw-value.ts";
+import { systemLookups } from "../../http/checked-lookup.ts";
 import type { DnsResolver } from "../../http/resolve.ts";
 import { type UserReader, forbidden } from "../../kubernetes/install/user-reader.ts";
 import { resources } from "../../kubernetes/resources.ts";
-
-const systemResolver: DnsResolver = (name, callback) => lookup(name, { all: true }, callback);
 
 /** NAME, NAME.NAMESPACE, or that with .svc and any cluster domain. */
 const serviceName = /^([-a-z0-9]+)(?:\.([-a-z0-9]+)(\.svc(?:\..*)?)?)?$/;
@@ -34,6 +33,6 @@ export async function findHostAddresses(host: string, context: LookupContext): P
   return isIP(address) === 0 ? [] : [{ address, family: isIP(address) }];
 }
 
-function resolveHere(name: string, { resolve = systemResolver }: LookupContext): Promise<readonly LookupAddress[]> {
+function resolveHere(name: string, { resolve = systemLookups }: LookupContext): Promise<readonly LookupAddress[]> {
   return new Promise((done) => resolve(name, (error, addresses) => done(error === null ? addresses : [])));
 }
