@@ -15,8 +15,6 @@ import { withSettledSlot } from "./settled-slot.ts";
 import { joinDeliveryNotes } from "./delivery-notes.ts";
 import type { WritePriority, HostedRepository, HostFailure } from "../ports/git-host.ts";
 
-export type { MarkContent };
-
 /** The mark that the host shows on a commit. */
 export interface ShownMark extends MarkContent {
   /** The id of the object that is updated in place; 0 if there is none. */

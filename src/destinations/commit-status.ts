@@ -12,14 +12,8 @@ import type { StatusTemplateContext } from "../core/event-schema/event-data.ts";
 import { toOneLine } from "../core/text/one-line.ts";
 import { isTemplate } from "../core/template/is-template.ts";
 import { renderField } from "../core/template/render-field.ts";
-import {
-  type CommitMark,
-  markCommits,
-  buildRolloutLink,
-  type MarkContent,
-  type MarkBatch,
-  type MarkWrite,
-} from "./commit-marks.ts";
+import { type CommitMark, markCommits, buildRolloutLink, type MarkBatch, type MarkWrite } from "./commit-marks.ts";
+import type { MarkContent } from "./write-rules.ts";
 import { formatStatusContext } from "../core/destination/status-context.ts";
 import { type StatusWrite, listStatusWrites } from "./commit-status-writes.ts";
 import type { Attempt, Destination } from "./destination.ts";

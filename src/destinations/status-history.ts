@@ -1,5 +1,6 @@
 import type { HostStatus, ListedStatus } from "../ports/git-host.ts";
-import { type MarkContent, type ShownMark, noMark, withheldSuccess } from "./commit-marks.ts";
+import { type ShownMark, noMark, withheldSuccess } from "./commit-marks.ts";
+import type { MarkContent } from "./write-rules.ts";
 import type { Instance } from "./destination.ts";
 import { type AuthoredMark, findBlockingMark, isOwnAuthor, parseTaggedLink } from "./mark-authors.ts";
 

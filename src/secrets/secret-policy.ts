@@ -9,7 +9,7 @@ export const secretLabel = "signalman.dev/secret";
 const reservedType =
   /^(?:kubernetes\.io\/service-account-token$|(?:[^/]*\.)?(?:bootstrap\.kubernetes\.io|cattle\.io|cluster\.x-k8s\.io|helm\.sh)\/)/;
 
-interface SecretName {
+export interface SecretName {
   readonly namespace: string;
   readonly name: string;
 }

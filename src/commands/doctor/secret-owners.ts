@@ -4,14 +4,10 @@ import { type RawObject, toArray, toName, toObject } from "../../core/fleet/raw-
 import { type OrForbidden, type UserReader, forbidden, orEmpty } from "../../kubernetes/install/user-reader.ts";
 import type { KubernetesResource } from "../../kubernetes/resource-path.ts";
 import { resources } from "../../kubernetes/resources.ts";
+import type { SecretName } from "../../secrets/secret-policy.ts";
 
 /** Whose credentials a Secret contains. unknown: the user may not list the objects that could name it. */
 export type SecretOwner = "fleet" | "cluster" | "none" | "unknown";
-
-interface SecretName {
-  readonly namespace: string;
-  readonly name: string;
-}
 
 /**
  * Finds the Secrets that no remedy may label or change. A tenant can name any Secret of its namespace in a Notification, and

@@ -1,9 +1,11 @@
 import { type PreflightRuleUse, isMutedUse } from "../../core/active-rules/preflight/rule-uses.ts";
+import { toObjectKey } from "../../core/fleet/record-key.ts";
 import { formatNameList } from "../../core/message/sentences/names.ts";
 import { formatNotificationName } from "../../core/notification/resolving/context-conflicts.ts";
 import { type NotificationIdentity, type SecretReference, getRuleAuthor } from "../../core/notification/rule.ts";
 import { getNotificationKey } from "../../core/state/notification-set.ts";
 import { type SecretNeed, getSecretNeed, listNeededSecrets } from "../../core/state/secret-needs.ts";
+import type { SecretName } from "../../secrets/secret-policy.ts";
 import type { DoctorFinding } from "./finding.ts";
 import type { DoctorRemedy } from "./remedies.ts";
 
@@ -20,8 +22,8 @@ export function listRequiredKeys(uses: readonly PreflightRuleUse[]): readonly Re
   });
 }
 
-export function getSecretPath({ namespace, name }: Pick<RequiredKey, "namespace" | "name">): string {
-  return `${namespace}/${name}`;
+export function getSecretPath({ namespace, name }: SecretName): string {
+  return toObjectKey(namespace, name);
 }
 
 /** `found` is the start of a sentence. If only suspended destinations read the keys, the finding is a warning. */

@@ -18,9 +18,9 @@ import {
   buildRolloutLink,
   getRunningCommit,
   type ShownMark,
-  type MarkContent,
   withheldSuccess,
 } from "../../destinations/commit-marks.ts";
+import type { MarkContent } from "../../destinations/write-rules.ts";
 import {
   type AuthoredMark,
   findBlockingMark,

@@ -10,14 +10,8 @@ import { formatDefaultContext } from "../../core/destination/kind.ts";
 import type { DeploymentConfig } from "../../core/destination/kinds/deployment.ts";
 import { truncate } from "../../core/text/truncate.ts";
 import { toOneLineName } from "../../core/text/one-line.ts";
-import {
-  type CommitMark,
-  markCommits,
-  noMark,
-  getRunningCommit,
-  type ShownMark,
-  type MarkContent,
-} from "../../destinations/commit-marks.ts";
+import { type CommitMark, markCommits, noMark, getRunningCommit, type ShownMark } from "../../destinations/commit-marks.ts";
+import type { MarkContent } from "../../destinations/write-rules.ts";
 import { formatStatusContext } from "../../core/destination/status-context.ts";
 import { type StatusWrite, listStatusWrites } from "../../destinations/commit-status-writes.ts";
 import type { Attempt, Destination } from "../../destinations/destination.ts";
