@@ -166,15 +166,19 @@ function toPut(record: FleetRecord): RecordChange {
 }
 
 function toUnredacted(record: BundleDeploymentRecord): BundleDeploymentRecord {
-  if (record.unredacted === undefined) return record;
-  const { unredacted, ...redacted } = record;
-  return { ...redacted, ...unredacted };
+  return record.unredacted === undefined ? record : { ...omitUnredacted(record), ...record.unredacted };
 }
 
 /** `kept` are the errors that stay unredacted. */
 function toRedacted(record: BundleDeploymentRecord, kept: Partial<DeploymentErrors>): BundleDeploymentRecord {
+  return { ...omitUnredacted(record), ...kept, hasSecretValues: true };
+}
+
+/** Most records do not have the field, and a copy that omits one is slow. */
+function omitUnredacted(record: BundleDeploymentRecord): BundleDeploymentRecord {
+  if (record.unredacted === undefined) return record;
   const { unredacted: _unredacted, ...redacted } = record;
-  return { ...redacted, ...kept, hasSecretValues: true };
+  return redacted;
 }
 
 /** The errors that `shown` already has in full. */
