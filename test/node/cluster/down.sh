@@ -24,7 +24,7 @@ done
 for container in $(ctr containers ls --quiet 2>/dev/null); do
   ctr containers rm "$container" >/dev/null 2>&1
 done
-for name in dnsmasq kube-scheduler kube-controller-manager containerd kube-apiserver etcd; do stop $name; done
+for name in dnsmasq registry kube-scheduler kube-controller-manager containerd kube-apiserver etcd; do stop $name; done
 # Each Pod has a process of containerd's that outlives it; its command line names this node's socket.
 for process in $(pgrep --full "containerd-shim.*$state/run/containerd.sock"); do kill -KILL "$process" 2>/dev/null; done
 awk -v state="$state/" 'index($5, state) == 1 { print $5 }' /proc/self/mountinfo | sort -r | while read -r mount; do umount --lazy "$mount"; done
